@@ -3,10 +3,7 @@
  *
  * If the answer or its case is not certain, the sender is asked and the reply is listed for the
  * county, unless it is plain good news. A sentence is also noted on its case. A text from a number
- * that belongs to no cadre is listed, and answered only if it calls for help.
- *
- * A known limit: "no risk" is refused while a text with further news waits for its sender, but not
- * if a storm holds that text. */
+ * that belongs to no cadre is listed, and answered only if it calls for help. */
 #include "core/engine/cases/asking.h"
 #include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/cases/monitoring/procedure.h"
