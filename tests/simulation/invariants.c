@@ -451,22 +451,6 @@ static bool is_visit_done(const struct sw_engine *e, const struct sw_case *c, co
     return c->proposer != SW_NONE && sw_str_is(phone_of(e, c->proposer), phone);
 }
 
-/* Checks whether the service takes the phone's holder for a superior who has only had reports. */
-static bool counts_as_superior(const struct sw_engine *e, const struct sw_case *c,
-                               const char *phone)
-{
-    const uint32_t cadre = officer_of(e, phone);
-
-    for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        const struct sw_notice *n = sw_notice_get(e, i);
-
-        if (n->to == cadre && cadre != c->acting &&
-            (n->kind == NOTICE_ESCALATE || n->kind == NOTICE_UNACKNOWLEDGED))
-            return n->sent.at == 0 && n->sent.level == 0;
-    }
-    return false;
-}
-
 /* Checks whether the receiver of an alert may lack the notice that the case has ended. */
 static bool may_lack_end_notice(const struct view *v, const struct case_memory *m,
                                 struct sent *alert)
@@ -497,8 +481,7 @@ static void check_ending(const struct view *v, const struct sw_case *c, const st
             continue;
         if (exempt(v->checker, EX_VISIT_DONE, is_visit_done(v->engine, c, s->to)))
             s->is_forgotten = true;
-        else if (!may_lack_end_notice(v, m, s) &&
-                 !exempt(v->checker, EX_FORMER_HANDLER, counts_as_superior(v->engine, c, s->to)))
+        else if (!may_lack_end_notice(v, m, s))
             violated(v->checker, INV_END_NOTICE,
                      "%s was alerted about case %u, but not notified that it ended (%.*s)", s->to,
                      m->number, SW_STR_ARG(v->engine->rules->workflow->outcome[m->outcome].name));

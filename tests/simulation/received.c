@@ -146,8 +146,7 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
             l.due = old->due;
     }
     if (v->time > l.due &&
-        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)) &&
-        !exempt(v->checker, EX_COPY_NOT_CORRECTED, wrong != NULL && has_kind(wrong, " copy ")))
+        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)))
         violated(v->checker, has_alert ? INV_CORRECTED : INV_RECEIVED, "not %s, of case %u",
                  l.phone, l.number);
     *SW_ADD(v->now.lacks) = l;

@@ -237,6 +237,15 @@ static void recompute_last_alert(struct sw_engine *e, uint32_t index)
     }
 }
 
+/* Takes a newcomer's first request to act on a case for that person's alert. */
+static void note_first_news(const struct sw_engine *e, struct sw_notice *n)
+{
+    if (n->sent.at != 0)
+        return;
+    n->sent.at = e->now;
+    n->sent.rule = n->rule;
+}
+
 static void note_sent(struct sw_engine *e, struct sw_notice *n)
 {
     const struct sw_case *c = sw_case_at(e, n->index);
@@ -250,8 +259,11 @@ static void note_sent(struct sw_engine *e, struct sw_notice *n)
         sw_visits_note_announced(e, n->index);
     if (n->kind == NOTICE_ALERT || n->kind == NOTICE_CORRECTED)
         n->sent.rule = n->rule;
-    /* A newcomer learns the level from one of these, and may later need its correction. */
-    if ((n->kind == NOTICE_CAUSE || n->kind == NOTICE_HANDOVER) && c->level > n->sent.level)
+    if (n->kind == NOTICE_CAUSE || n->kind == NOTICE_HANDOVER)
+        note_first_news(e, n);
+    /* The reader learns the level from one of these, and may later need its correction. */
+    if ((n->kind == NOTICE_CAUSE || n->kind == NOTICE_HANDOVER || n->kind == NOTICE_COPY) &&
+        c->level > n->sent.level)
         n->sent.level = c->level;
     if (n->kind != NOTICE_ALERT && n->kind != NOTICE_RISE && n->kind != NOTICE_CORRECTED)
         return;

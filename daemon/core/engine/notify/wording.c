@@ -419,6 +419,13 @@ static bool is_rise_for_receiver(const struct sw_case *c, const struct sw_notice
     return n->sent.level > 0 ? c->level > n->sent.level : n->sent.at == 0;
 }
 
+/* Checks whether the notice only informs: it is a copy, or corrects one. */
+static bool is_copy(const struct sw_notice *n)
+{
+    return n->kind == NOTICE_COPY ||
+           (n->kind == NOTICE_CORRECTED && !n->answers && (n->to & TEAM_BIT) == 0);
+}
+
 /* Returns the words with which the notice's text begins. */
 static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
 {
@@ -437,7 +444,7 @@ static struct sw_str news_of(struct sw_engine *e, const struct sw_notice *n)
     case NOTICE_CAUSE: return PHRASE("%s预警（新情况）", level);
     case NOTICE_CORRECTED:
         if (c->level == 0)
-            return PHRASE("%s，请核实", correction_words(c));
+            return PHRASE(is_copy(n) ? "%s" : "%s，请核实", correction_words(c));
         return c->level == n->sent.level ? PHRASE("%s预警，%s", level, correction_words(c))
                                          : PHRASE("更正为%s", level);
     case NOTICE_REMIND: return prompt_news(e, n, PHRASE("%s催办", level).p);
@@ -505,11 +512,12 @@ static struct sw_text_entry news_entry(struct sw_engine *e, const struct sw_noti
     } else if (n->kind == NOTICE_ESCALATE) {
         entry = sw_case_entry(e, n->index, entry.news, SW_STR(""));
         entry.form = TEXT_SUPERVISION;
-    } else if (n->kind == NOTICE_COPY) {
+    } else if (is_copy(n)) {
         entry = sw_case_entry(e, n->index, entry.news,
-                              is_unanswered ? PHRASE("已请责任人%.*s核实",
-                                                     SW_STR_ARG(sw_deadline_words(e, c, c->level)))
-                                            : PHRASE("%.*s，不必再入户", SW_STR_ARG(state)));
+                              is_unanswered
+                                  ? PHRASE("已请责任人%.*s核实",
+                                           SW_STR_ARG(sw_deadline_words(e, c, sw_case_level(c))))
+                                  : PHRASE("%.*s，不必再入户", SW_STR_ARG(state)));
     } else if (n->kind == NOTICE_HANDOVER && sw_case_runs_on(e, c)) {
         entry = sw_case_entry(e, n->index, entry.news, PHRASE("现为%.*s", SW_STR_ARG(state)));
     }
