@@ -60,6 +60,18 @@ static bool note_reminders(const struct round *r, const struct sw_review_item *i
     return has_decider;
 }
 
+/* Checks whether the county's two officers have become one person, or only one still has a post. */
+static bool has_one_officer(const struct sw_engine *e, const struct sw_review_item *item)
+{
+    const uint32_t first = sw_intern_find(&e->registry.cadre_id, SW_STR("X1"));
+    const uint32_t second = sw_intern_find(&e->registry.cadre_id, SW_STR("X2"));
+    const uint32_t area = sw_review_area(e, item);
+
+    return sw_counts_as_one(e, first, second) ||
+           sw_has_permission(e, first, SW_PERMISSION_MANAGE, area) !=
+               sw_has_permission(e, second, SW_PERMISSION_MANAGE, area);
+}
+
 static void check_waiting(void *round, const struct sw_review_item *item)
 {
     const struct round *r = round;
@@ -82,9 +94,7 @@ static void check_waiting(void *round, const struct sw_review_item *item)
     for (size_t i = 0; i < REVIEW_KINDS_MAX; i++)
         c->applied[INVARIANTS + i] += is_new && kind == sw_review_kind_at(i);
     if (!note_reminders(r, item, &wait)) {
-        if (exempt(c, EX_OFFICER_REPLACED,
-                   sw_counts_as_one(e, sw_intern_find(&e->registry.cadre_id, SW_STR("X1")),
-                                    sw_intern_find(&e->registry.cadre_id, SW_STR("X2")))))
+        if (exempt(c, EX_OFFICER_REPLACED, has_one_officer(e, item)))
             return;
         violated(c, INV_REMINDED, "nobody can decide %s %u", item->kind, item->number);
     }

@@ -9,10 +9,13 @@ static bool is_on_roll(const struct sw_engine *e, uint32_t household)
            sw_is_monitored(e, household);
 }
 
+/* A receipt is a text about no case. It leaves only a notice that has never carried anything. */
 static bool is_quiet(const struct sw_engine *e, const struct sw_case *c)
 {
     for (uint32_t i = c->notices; i != SW_NONE; i = sw_notice_get(e, i)->next) {
-        if (sw_notice_get(e, i)->kind != NOTICE_CONFIRMATION)
+        const struct sw_notice *n = sw_notice_get(e, i);
+
+        if (n->waits != WAIT_FINISHED || n->sent.message != 0)
             return false;
     }
     return c->level == 0 && c->wake == SW_TIME_NEVER && c->due == 0;
