@@ -10,6 +10,7 @@
 #include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "base/text/word_list.h"
+#include "core/engine/apply/dispatch.h"
 #include "core/engine/cases/monitoring/objections.h"
 #include "core/engine/erase/erase_internal.h"
 #include "core/engine/review.h"
@@ -164,7 +165,14 @@ static bool follow_number(struct sw_erasure *x, const struct sw_envelope *env, b
     return false;
 }
 
-/* Checks whether an event is a department's report or a change of the register. */
+/* Checks whether an event is a department's report. Its type may have left the schema since. */
+static bool is_report(const struct sw_erasure *x, const struct sw_envelope *env)
+{
+    return sw_schema_stream(x->e->rules->schema, env->type) != NULL ||
+           !sw_engine_knows_type(x->e, env->type);
+}
+
+/* Checks whether an event is of a type in the schema, or a change of the register. */
 static bool is_fact(const struct sw_erasure *x, const struct sw_envelope *env)
 {
     return sw_schema_stream(x->e->rules->schema, env->type) != NULL ||
@@ -233,8 +241,7 @@ static bool gives_only_their_name(const struct sw_erasure *x, const struct sw_en
     struct sw_str id = env->subject;
     struct sw_str kind;
 
-    return sw_schema_stream(x->e->rules->schema, env->type) != NULL &&
-           sw_str_split(&id, '/', &kind) && !is_registered(x, id) &&
+    return is_report(x, env) && sw_str_split(&id, '/', &kind) && !is_registered(x, id) &&
            sw_identifiers_name_is_in(x->identifiers, sw_revealed(x->e, id)) &&
            sw_match_find(&x->e->registry, identity_of(x, env)) == NULL;
 }
@@ -276,10 +283,16 @@ static bool is_their_note(const struct sw_erasure *x, const struct sw_envelope *
                           const struct sw_json *m)
 {
     const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
-    const struct sw_field *f = st == NULL || st->facts ? NULL : sw_stream_field(st, m->key, NULL);
+    const struct sw_field *f = field_of(x, env, m);
+    struct sw_str rest = m->text;
+    struct sw_pseudonym p;
 
-    return f != NULL && f->personal == SW_PERSONAL_TEXT && m->kind == SW_JSTRING &&
-           is_of_their_household(x, env);
+    if (m->kind != SW_JSTRING || !is_report(x, env) || (st != NULL && st->facts) ||
+        !is_of_their_household(x, env))
+        return false;
+    /* Of a field that has left the schema, its pseudonym still tells what it was. */
+    return f != NULL ? f->personal == SW_PERSONAL_TEXT
+                     : sw_pseudonym_next(&rest, &p) && p.kind == SW_PERSONAL_TEXT;
 }
 
 /* Checks whether a text is the id or an identity number of an erased person. */
@@ -294,7 +307,9 @@ static struct sw_str person_in(const struct sw_erasure *x, const struct sw_envel
     const struct sw_stream *st = sw_schema_stream(x->e->rules->schema, env->type);
     const uint32_t field = st == NULL ? SW_NONE : sw_stream_person(st);
     const struct sw_json *member =
-        field == SW_NONE ? NULL : sw_json_get_str(env->data, st->fields[field].name);
+        field != SW_NONE                  ? sw_json_get_str(env->data, st->fields[field].name)
+        : st == NULL && is_report(x, env) ? sw_json_get(env->data, "person")
+                                          : NULL;
     struct sw_str id = env->subject;
 
     if (sw_str_drop_front(&id, "person/") || sw_str_drop_front(&id, SW_IDNO_SUBJECT "/"))
@@ -336,7 +351,7 @@ static bool names_them(const struct sw_erasure *x, const struct sw_envelope *env
 
     if (is_their_id(x, id))
         return true;
-    if (sw_schema_stream(x->e->rules->schema, env->type) == NULL || is_claimed(&x->e->registry, id))
+    if (!is_report(x, env) || is_claimed(&x->e->registry, id))
         return false;
     if (x->person == SW_NONE)
         return sw_str_drop_front(&household, "household/") &&

@@ -16,7 +16,8 @@ shouwang event import "$work/county" >"$work/import.log" 2>&1
 cat >"$work/local.yaml" <<'Y'
 feeds: {power: {source: e2e}}
 events:
-  power.cutoff: {label: 停电, feed: power, fields: {person: {type: person, optional: true}}}
+  power.cutoff: {label: 停电, feed: power, fields: {person: {type: person, optional: true},
+                 note: {type: string, optional: true, personal: text}}}
   power.arrears: {label: 欠费名单, feed: power, replaces: all, fields: {owed: {type: money, label: 欠费}}}
 rules:
   - {rule: cut, label: 停电, category: income, level: yellow, when: "power.cutoff.within(days(30)).exists()"}
@@ -38,6 +39,8 @@ rollback() { shouwang rules rollback --by 王芳 --reason 试 >>"$work/rollback.
 is_intact() { is "$(shouwang db verify 2>&1 | tail -n 1)" "the database is intact" "$1"; }
 
 for person in P2 P5 P8 P9; do send "cut$person" power.cutoff "person/$person" '{}'; done
+send noted power.cutoff household/H100424 '{"note":"靠呼吸机"}'
+send named power.cutoff household/H100424 '{"person":"周九"}'
 { list 7 H100421 H100422; list 8 H100422; } | shouwang event publish --quiet - >>"$work/publish.log" 2>&1
 is "$(holding cut), $(holding owes)" "2 3 4 5, 2" "their events count, and a full list ends what it omits"
 rollback
@@ -52,11 +55,13 @@ stop_daemon
 start_daemon
 is_intact "while they are away, a snapshot agrees with the log"
 rollback
-is "$(holding cut)" "2 6" "an event has moved with its member, and those of the erased are gone"
+is "$(holding cut)" "2 4 6" "an event has moved with its member, and those of the erased are gone"
+is "$(sql dump "$store" | grep -aoE '"id":"(noted|named)"' | sort -u)" '"id":"noted"' "also one that gave only the name"
+is "$(files_with 靠呼吸机)" "" "and so is a note about the erased member's family"
 is "$(holding owes)" 2 "the list has outlasted the rebuilding and the snapshot"
 stop_daemon KILL
 start_daemon
-is "$(holding cut), $(holding owes)" "2 6, 2" "also after a crash"
+is "$(holding cut), $(holding owes)" "2 4 6, 2" "also after a crash"
 is_intact "and the database is intact"
 stop_daemon
 done_testing
