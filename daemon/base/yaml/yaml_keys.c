@@ -52,7 +52,7 @@ static void put_expected(struct sw_buf *out, const struct sw_key *k)
         [SW_KEY_SCALAR] = N_("a text or a number"),
         [SW_KEY_NUMBER] = N_("a number"),
         [SW_KEY_INT] = N_("a whole number"),
-        [SW_KEY_DAYS] = N_("whole days such as 30d"),
+        [SW_KEY_DAYS] = N_("a period such as 30d or 3y, of at most 10y"),
         [SW_KEY_DATE] = N_("a date such as 2024-03-14"),
         [SW_KEY_CLOCK] = N_("a time of day such as \"21:00\""),
         [SW_KEY_BOOL] = N_("true or false"),

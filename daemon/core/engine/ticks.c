@@ -103,7 +103,7 @@ static void fire(struct sw_engine *e, uint64_t timer)
     sw_work_end(e);
 }
 
-/* Fires the timers of the ladders whose steps are due within SW_LADDER_LEEWAY. */
+/* Fires the timers of the ladders whose steps are due within sw_ladder_leeway(). */
 static void fire_close_ladders(struct sw_engine *e)
 {
     enum { LADDERS_MAX = 1000 };
@@ -111,7 +111,7 @@ static void fire_close_ladders(struct sw_engine *e)
     const struct sw_due *top;
 
     while (ladders.n < LADDERS_MAX && (top = next_timer(e)) != NULL &&
-           top->when <= e->now + SW_LADDER_LEEWAY) {
+           top->when <= e->now + sw_ladder_leeway(e)) {
         if (top->who >> 32 == SW_TIMER_LADDER)
             *SW_ADD(ladders) = *top;
         else

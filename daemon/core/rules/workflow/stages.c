@@ -39,12 +39,14 @@ static const struct sw_key ladder_step[] = {
 };
 static const struct sw_keys ladder_step_keys = {SW_TABLE("ladder_step", ladder_step)};
 
-/* in the order of enum sw_ladder_kind */
+/* The lists come first, in the order of enum sw_ladder_kind. */
 static const struct sw_key ladders[] = {
     {"emergency", N_("the steps for an emergency of the last two days, by day and night"),
      SW_LIST_TO(STAGES_MAX, SW_MAP(ladder_step_keys), SW_LATER)},
     {"red", N_("the steps for any other red alert; quiet hours do not count"),
      SW_LIST_TO(STAGES_MAX, SW_MAP(ladder_step_keys), SW_LATER)},
+    {"seconds_per_minute", N_("for a drill: how long a minute of these steps lasts; by default 60"),
+     SW_INT(1, 60), SW_INTO(sw_ruleset, wording.ladder_minute)},
 };
 static const struct sw_keys ladders_keys = {SW_TABLE("ladders", ladders)};
 
@@ -88,7 +90,8 @@ static void load_ladder(struct sw_ladder_step *first, const struct sw_yaml *list
 static void load_ladders(struct sw_ruleset *rs, const struct sw_yaml *map, struct sw_diag *diag)
 {
     memcpy(rs->wording.ladder, usual_ladders, sizeof(usual_ladders));
-    if (map == NULL || map->kind != SW_YMAP || !sw_keys_read(&ladders_keys, map, NULL, diag))
+    rs->wording.ladder_minute = 60;
+    if (map == NULL || map->kind != SW_YMAP || !sw_keys_read(&ladders_keys, map, rs, diag))
         return;
     for (size_t i = 0; i < LADDERS; i++) {
         if (sw_yaml_get(map, ladders[i].name) != NULL)

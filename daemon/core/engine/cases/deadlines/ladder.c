@@ -65,6 +65,16 @@ static sw_time end_of_new_emergency(struct sw_engine *e, const struct sw_case *c
 
 /* ---- the time of the next step ------------------------------------------------------------ */
 
+sw_time sw_ladder_minute(const struct sw_engine *e)
+{
+    return e->rules->wording.ladder_minute * SW_SECOND;
+}
+
+sw_time sw_ladder_leeway(const struct sw_engine *e)
+{
+    return sw_ladder_minute(e) / 2;
+}
+
 const struct sw_quiet_hours *sw_quiet_hours_of(const struct sw_engine *e, uint32_t area)
 {
     const struct sw_quiet_hours *h = e->rules->sending.quiet;
@@ -133,7 +143,7 @@ static struct turn next_turn_of(const struct sw_engine *e, const struct sw_case 
     struct turn t = turn_after(e->rules->wording.ladder[kind], l->minutes);
     const bool is_hurried = l->failed != 0 && t.repeat == 0;
     const sw_time from = is_hurried ? l->failed : l->stepped;
-    const sw_time wait = is_hurried ? 0 : (t.minutes - l->minutes) * MINUTE;
+    const sw_time wait = is_hurried ? 0 : (t.minutes - l->minutes) * sw_ladder_minute(e);
 
     if (t.first == t.end)
         return t;
@@ -343,7 +353,7 @@ static void skip_to_officers(struct sw_engine *e, struct sw_ladder *l)
     if (s->minutes == 0)
         return;
     l->minutes = s->minutes - 1;
-    l->stepped = e->now - MINUTE;
+    l->stepped = e->now - sw_ladder_minute(e);
     l->failed = 0;
     if (l->emergency_until < e->now + HOUR)
         l->emergency_until = e->now + HOUR;
@@ -363,7 +373,7 @@ void sw_ladder_fire(struct sw_engine *e, uint32_t index)
         sw_case_changed(e, index);
     }
     t = next_turn(e, index);
-    if (t.due != 0 && t.due <= e->now + SW_LADDER_LEEWAY)
+    if (t.due != 0 && t.due <= e->now + sw_ladder_leeway(e))
         take_turn(e, index, &t);
     sw_case_edit(e, index)->ladder.due = 0;
     sw_ladder_update(e, index);

@@ -50,9 +50,11 @@ void sw_ladder_follow_answer(struct sw_engine *e, uint32_t index, uint32_t cadre
  * `since`. Does nothing if that was not a message of the last step, or if only repeats are left. */
 void sw_ladder_follow_failure(struct sw_engine *e, uint32_t index, uint32_t cadre, sw_time since);
 
-/* A step may be taken this much early, together with that of another case. The rows of one table
- * arrive seconds apart, and would otherwise be split between two calls ten minutes apart. */
-#define SW_LADDER_LEEWAY (30 * SW_SECOND)
+/* Returns how long a minute of the ladders lasts. A drill shortens it. */
+sw_time sw_ladder_minute(const struct sw_engine *e);
+/* Returns how much early a step may be taken, together with that of another case. The rows of one
+ * table arrive seconds apart, and would otherwise be split between two calls ten minutes apart. */
+sw_time sw_ladder_leeway(const struct sw_engine *e);
 
 /* The timer of a case's ladder: when it is due, or SW_TIME_NEVER, and its work. */
 sw_time sw_ladder_wanted(const struct sw_engine *e, uint32_t index);

@@ -9,7 +9,7 @@
 #define PHRASE(...) sw_arena_printf(&e->arena, __VA_ARGS__)
 
 /* The least time between two messages of ladders to one phone. */
-#define SPACING (10 * 60 * SW_SECOND)
+enum { SPACING_MINUTES = 10 };
 
 /* The characters that the first field has left after "红色预警尚未确认，另有". */
 enum { OTHER_TOWNSHIPS_MAX = 9 };
@@ -93,7 +93,8 @@ void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
     const uint32_t to = n->to;
     const uint32_t person = sw_number_cadre(e, e->registry.cadre[to].phone);
     const uint32_t record = person == SW_NONE ? to : person;
-    const sw_time spaced = sw_receiver_of(e, record)->called_at + SPACING;
+    const sw_time spaced =
+        sw_receiver_of(e, record)->called_at + SPACING_MINUTES * sw_ladder_minute(e);
     struct sw_notice_bundle b;
     uint32_t *index;
     bool is_called;
