@@ -6,7 +6,7 @@
 unset SHOUWANG_CONFIG REGISTER TRIAL_DIR LISTEN
 read -r HTTP_PORT PAGES_PORT GATEWAY_PORT hook_port <<<"$(free_ports 4 | xargs)"
 export HTTP_PORT PAGES_PORT GATEWAY_PORT no_proxy=127.0.0.1 HOME=$work
-readme=$top/README.md screen=$work/screen.log
+readme=$top/README.md guide=$top/daemon/doc/guide/trial.md screen=$work/screen.log
 cadre=13800138001 leader=13800138002
 
 checkout="$work/a checkout whose path is longer than that of a socket/$(printf %060d 0)"
@@ -76,26 +76,27 @@ check "the bill reaches cadre, team and group chat at night" is_shown 1
 check "the team's text is the alert too" are_alerted $cadre 张三
 type_in "$readme" 2
 check "the cadre's answer is confirmed" has_text $cadre '已记下：编号100.*需帮扶'
+like "$( (run build/run/reply 13900000000 100 3))" "no phone of the staff" "a stranger's answer is pointed out"
+type_in "$readme" 3
+check "the collapse that nobody acknowledges climbs to the township" grep -q "^Call to .* 13800138004\$" "$screen"
+(run build/run/reply --key "$(grep -m 1 -oP 'reply --key \K.*' "$screen")")
+is "$(county case list --format json | jq '[.items[] | select(.acknowledged_at)] | length')" 1 "the printed command presses a call's key"
 county watch --since 10m --once | cut -c22- >"$work/watched"
 is "$(block "$readme" console 1 | sed 1d | cut -c11- | while IFS= read -r line; do
     grep -qF "${line%…}" "$work/watched" || { echo "$line" && cat "$work/watched"; }
 done)" "" "watch prints the README's lines"
-like "$( (run build/run/reply 13900000000 100 3))" "no phone of the staff" "a stranger's answer is pointed out"
-block "$top/daemon/doc/guide/trial.md" sh 1 | sed '1d; $d' >"$work/hook.py"
+county status >/dev/null
+ok $? "a publisher that has come and gone is no fault"
+block "$guide" sh 1 | sed '1d; $d' >"$work/hook.py"
 /usr/bin/python3 "$work/hook.py" >>"$screen" 2>/dev/null &
 pids="$pids $!"
 wait_for curl -s -o /dev/null "127.0.0.1:$hook_port"
-type_in "$readme" 3
 type_in "$readme" 4
-check "the published job loss reaches the user's webhook" is_shown 2
-county status >/dev/null
-ok $? "a publisher that has come and gone is no fault"
-check "the texts about the job wait for the morning" grep -q 'Case 101 is yellow. Texts wait (morning)' "$screen"
-has_text $cadre 王五
-is $? 1 "the job loss has not been sent"
-type_in "$readme" 5
-check "the new rule makes it orange for cadre and team" are_alerted $cadre 王五
-check "in the words that the README shows" is_shown 3
+check "the new rule makes a lost job orange for cadre and team" are_alerted $cadre 王五
+check "in the words that the README shows, and the user's webhook hears of it" is_shown 2
+echo '{"specversion":"1.0","id":"small","source":"trial","type":"medical.bill","subject":"person/H4","data":{"self_paid":5000}}' |
+    county event publish - >/dev/null 2>&1
+check "the trial says that a yellow case's texts wait for the morning" grep -q 'Case 103 is yellow. Texts wait (morning)' "$screen"
 like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
 cp build/run/rules/work.yaml "build/run/rules/work (2).yaml"
 like "$(county rules reload 2>&1)" "work (2).yaml; rename the newer one, or if its file is a copy" "a stray copy of a file is named"
@@ -109,11 +110,6 @@ cp -r build/run/rules "$work/quiet" && grep '^quiet:' "$top/daemon/doc/guide/rul
 like "$(county rules diff "$work/quiet" 2>&1)" "quiet.from：22:00" "the guide's quiet hours fit the trial"
 cmp "$top/rules/README.md" build/run/rules/README.md
 ok $? "and their folder has its README"
-echo '{"specversion":"1.0","id":"collapse","source":"trial","type":"house.lost","subject":"household/H1","data":{"cause":"flood","damage":"collapsed"}}' |
-    county event publish - >/dev/null 2>&1
-check "a collapse that nobody acknowledges is called about" in_time grep -q "^Call to .* $cadre\$" "$screen"
-(run build/run/reply --key "$(grep -m 1 -oP 'reply --key \K.*' "$screen")")
-is "$(county case list --format json | jq '[.items[] | select(.acknowledged_at)] | length')" 1 "and the printed command presses its key"
 press_ctrl_c
 is "$? $(curl -s -o /dev/null -w '%{http_code}' "http://127.0.0.1:$HTTP_PORT/-/healthy")" "0 000" "Ctrl-C stops the daemon too"
 like "$(build/run/reply $cadre 100 1 2>&1)" 'Is `make run` running' "a reply to a stopped trial says so"
@@ -141,7 +137,7 @@ like "$(cat "$screen")" "bad.csv:2: 上河村 is not in the register; name its t
 echo '# edited' >>build/run/rules/levels.yaml
 rm build/run/rules/feeds/残联.yaml
 make_run
-is "$(count household) $(count case)" "20 2" "the earlier county is still there"
+is "$(count household) $(count case)" "20 4" "the earlier county is still there"
 is "$(tail -qn1 build/run/rules/levels.yaml; county rules show job_lost | grep -c "^【")" $'# edited\n1' "with the edited rules"
 cmp edited.yaml build/run/shouwang.yaml && [ ! -e build/run/rules/feeds/残联.yaml ]
 ok $? "the edited configuration, and without the deleted file"
@@ -150,18 +146,18 @@ check "the manual's bill reaches cadre and team" are_alerted $cadre 何永发
 check "and so does its hail" are_alerted $cadre 罗玉珍
 press_ctrl_c
 
-# ---- the README's own register, as WPS saves it ---------------------------------------------------
-block "$readme" csv 1 | sed 's/$/\r/' | iconv -t GB18030 >my.csv
+# ---- the guide's own register, as WPS saves it ----------------------------------------------------
+block "$guide" csv 1 | sed 's/$/\r/' | iconv -t GB18030 >my.csv
 make_run my.csv
 is "$(count household) $(count case)" "2 0" "another register starts a new county"
 type_in "$readme" 1
-type_in "$readme" 4
+block "$readme" sh 4 | grep '^{' | county event publish - >/dev/null 2>&1
 for cause in 马有田，看病 林建国; do
     check "the sample staff are alerted: $cause" are_alerted $cadre $cause
 done
 press_ctrl_c
 
-{ block "$readme" csv 1 | sed '1s/.*/户编号,户主姓名,县,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,平川县,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
+{ block "$guide" csv 1 | sed '1s/.*/户编号,户主姓名,县,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,平川县,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
 echo H12,无村户,平川县,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
 is "$(count household) $(count case)" "3 2" "an edited register updates the county, apart from a refused row"
