@@ -72,6 +72,15 @@ static void carry_over(struct sw_engine *e, const struct sw_ruleset *old)
         sw_received_recount(e);
 }
 
+/* Checks whether the hit is a survey's round that goes on although the survey has new dates. Only
+ * switching the rule off ends a round, or undoing the change that began it. */
+static bool is_running_round(const struct sw_engine *e, const struct sw_hit *hit)
+{
+    const struct sw_rule *r = &e->rules->rule[hit->rule];
+
+    return r->is_survey && r->enabled && sw_local_midnight(e, hit->since) < sw_undone_since(e);
+}
+
 /* Marks the hits in effect whose rule has changed. If the next evaluation ends such a hit, that is
  * put down to the rules and not to the family. */
 static void mark_carried_hits(struct sw_engine *e, const struct sw_rule_set *changed)
@@ -81,7 +90,8 @@ static void mark_carried_hits(struct sw_engine *e, const struct sw_rule_set *cha
         struct sw_hit *hits = sw_hits(e, s, &n);
 
         for (size_t i = 0; i < n; i++) {
-            if (!sw_hit_counts(&hits[i]) || !sw_rules_has(changed, hits[i].rule))
+            if (!sw_hit_counts(&hits[i]) || !sw_rules_has(changed, hits[i].rule) ||
+                is_running_round(e, &hits[i]))
                 continue;
             sw_subject_mark_dirty(e, s);
             hits[i].state = HIT_CARRIED;
