@@ -94,7 +94,7 @@ wait_for curl -s -o /dev/null "127.0.0.1:$hook_port"
 type_in "$readme" 4
 check "the new rule makes a lost job orange for cadre and team" are_alerted $cadre 王五
 check "in the words that the README shows, and the user's webhook hears of it" is_shown 2
-echo '{"specversion":"1.0","id":"small","source":"trial","type":"medical.bill","subject":"person/H4","data":{"self_paid":5000}}' |
+echo '{"specversion":"1.0","id":"small","source":"trial","type":"medical.bill","subject":"person/H7","data":{"self_paid":8000}}' |
     county event publish - >/dev/null 2>&1
 check "the trial says that a yellow case's texts wait for the morning" grep -q 'Case 103 is yellow. Texts wait (morning)' "$screen"
 like "$( (run "$top/tests/demo/trial" build) 2>&1)" "already running" "a second trial is refused"
