@@ -1,49 +1,24 @@
 #!/bin/bash
 # upgrade.t - installs the package of release 4.0 under systemd, follows that release's guide, and
 # upgrades it. ../e2e/operation/upgrade-files.t has the rarer cases, without systemd.
-#
-# The first run builds the old package from git, and keeps it in $build/boot.
 [ "$(id -u)" -eq 0 ] || exec sudo --preserve-env=SHOUWANG_BUILD "$0"
 # shellcheck source=../e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 # shellcheck source=machine.sh
 . "$(dirname "$0")/machine.sh"
-commit=1d8c16d776f2d0a0f484b690b61ced07dc52816f
-old_package=$kept/release-4.0.deb
-# shellcheck disable=SC2012
-package=$(ls -t "$build"/shouwang_*_"$(dpkg --print-architecture)".deb | head -n 1)
+# shellcheck source=releases.sh
+. "$(dirname "$0")/releases.sh"
 rules=$machine/etc/shouwang/rules
 shipped=$machine/usr/share/shouwang/rules
 
-in_git() { git -c safe.directory='*' -C "$top" "$@"; }
-build_old_package() {
-    [ ! -s "$old_package" ] || return 0
-    mkdir -p "$work/old" "$kept" && in_git archive $commit | tar -x -C "$work/old" &&
-        env -u MAKEFLAGS make -s -C "$work/old" -j"$(nproc)" CFLAGS=-O1 deb &&
-        mv "$work"/old/build/shouwang_*.deb "$old_package"
-}
 pack_later() { # a later release changes a line that the county will change too, and a layout
     dpkg-deb -R "$package" "$work/later" && sed -i 's/^Version: .*/&+later/' "$work/later/DEBIAN/control" &&
         sed -i '/^group:/s/minutes: 30/minutes: 15/' "$work/later/usr/share/shouwang/rules/system/messages.yaml" &&
         echo '# later' >>"$work/later/usr/share/shouwang/rules/feeds/残联.yaml" &&
         dpkg-deb -Znone --root-owner-group -b "$work/later" "$machine/srv/later.deb"
 }
-runs() { # runs COMMAND NAME
-    output=$(inside "set -e; $1")
-    passes $? "$2" "$output"
-}
-install_package() { runs "apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-confold /srv/$1.deb ${3:-}" "$2"; }
 typed() { in_git show $commit:daemon/doc/guide/install.md | block "$1"; } # prints a block of 4.0's guide
 ask() { inside "shouwang $1 --format json" | jq -r "$2"; } # ask COMMAND FILTER
-is_backup_over() { [ "$(inside 'systemctl show -P ActiveState shouwang-backup')" != activating ]; }
-back_up() { # prints the id of a new backup
-    wait_for is_backup_over && inside 'systemctl start shouwang-backup' >&2 &&
-        inside 'restic -r /var/backups/shouwang -p /etc/shouwang/backup.password snapshots --json' | jq -r '.[-1].id'
-}
-restore() { # restore SNAPSHOT NAME
-    runs "systemctl stop shouwangd; shouwang-backup restore --yes /var/backups/shouwang $1
-        systemctl start shouwangd; shouwang message release --yes" "$2"
-}
 alerts_about() { # alerts_about HOUSEHOLD: posts the guide's bill, and waits for the webhook
     output=$(inside "$(typed 7 | sed "s/H3/$1/g; s/bill-1/bill-$1/")")
     is_posted() { grep case.alert "$work/sink.jsonl" | grep big_bill | grep -q "\\b$1\\b"; }
@@ -52,7 +27,6 @@ alerts_about() { # alerts_about HOUSEHOLD: posts the guide's bill, and waits for
 keys_in() { (cd "$machine/var/lib" && find "$@" -name 'shouwang.key*' | paste -sd ' '); }
 
 browser() { nsenter -t "$init" -n curl -sS --noproxy '*' -b "$work/$1.cookies" -c "$work/$1.cookies" "${@:2}"; }
-pages=http://127.0.0.1:7481
 log_in() { # log_in PHONE
     browser "$1" -o /dev/null -d "phone=$1&code=$(inside "shouwang staff login-code $1" | grep -oP '\d{4}-\d{4}-\d{4}')" $pages/login
 }
