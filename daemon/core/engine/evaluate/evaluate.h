@@ -169,8 +169,8 @@ bool sw_evaluate_subject(struct sw_engine *e, uint32_t subject, const struct sw_
 void sw_finding_begin(struct sw_engine *e, uint32_t subject, sw_day day);
 /* Forgets that answer. Denied troubles stay denied. */
 void sw_finding_end(struct sw_engine *e, uint32_t subject);
-/* Records that the answer was "wrong record". The troubles that arose on the day `opened` or later
- * stop counting, and the level falls. */
+/* Records that the answer was "wrong record". The named troubles that arose on the day `opened` or
+ * later stop counting, and the level falls. */
 void sw_finding_deny(struct sw_engine *e, uint32_t subject, sw_day opened);
 /* Stops counting the causes that an area's last answer covers, because a case is about to open for
  * the mild question of the rule `news`, which must not take their level and words. Does nothing for
