@@ -9,6 +9,7 @@
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/storms_internal.h"
+#include "core/engine/state/search_index.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "core/model/register/members.h"
 #include "office/register/register_internal.h"
@@ -1078,6 +1079,23 @@ static void check_found(const struct view *v, uint32_t household, struct sw_str 
         violated(v->checker, INV_SEARCH, "not %.*s", SW_STR_ARG(name));
 }
 
+/* Checks that the search index changes no family's name in a text. */
+static void check_family_names(const struct view *v)
+{
+    struct sw_engine *with = sw_view_open(v->engine, v->engine->rules, v->engine->today);
+    struct sw_engine *without = sw_view_open(v->engine, v->engine->rules, v->engine->today);
+
+    without->search = sw_search_index_new();
+    for (uint32_t h = 0; h < sw_household_count(with); h++) {
+        if (!sw_str_eq(sw_family_name(with, h), sw_family_name(without, h)))
+            violated(v->checker, INV_SEARCH, "the name of %.*s",
+                     SW_STR_ARG(sw_household_id(with, h)));
+    }
+    sw_search_index_free(without->search);
+    sw_view_close(without);
+    sw_view_close(with);
+}
+
 /* Lets the search index catch up, as the daemon does, and searches after changes of the register.
  */
 static void check_search(const struct view *v)
@@ -1087,6 +1105,7 @@ static void check_search(const struct view *v)
     sw_engine_index_households(v->engine, UINT32_MAX);
     if (strstr(v->line, "regist") == NULL && !starts(v->line, "retract"))
         return;
+    check_family_names(v);
     for (uint32_t h = 0; h < r->household_id.count; h++)
         check_found(v, h, sw_head_pseudonym(v->engine, h));
     for (uint32_t i = 0; i < r->person_id.count; i++) {

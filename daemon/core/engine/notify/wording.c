@@ -157,17 +157,19 @@ static struct sw_str name_field(struct sw_engine *e, uint32_t subject)
     const size_t households =
         sw_is_area(subject) ? sw_area_households(&e->registry, sw_area_of(subject)) : 0;
     const struct sw_str name = sw_family_name(e, subject);
-    struct sw_str head, tail;
+    struct sw_str whole, head, tail;
 
     if (sw_is_area(subject))
         return households == 0 ? SW_STR("群众") : PHRASE("%zu户", households);
     if (name.n == 0)
         return SW_STR("一户");
+    whole = sw_str_sub(name, sw_group_pseudonym(e, subject).n, name.n);
+    if (fits(e, whole))
+        return whole;
     head = sw_head_pseudonym(e, subject);
     tail = sw_household_tail(e, subject);
-    return or_shorter(e, sw_str_sub(name, sw_group_pseudonym(e, subject).n, name.n),
-                      or_shorter(e, PHRASE("%.*s(户号%.*s)", SW_STR_ARG(head), SW_STR_ARG(tail)),
-                                 or_shorter(e, head, PHRASE("户号%.*s", SW_STR_ARG(tail)))));
+    return or_shorter(e, PHRASE("%.*s(户号%.*s)", SW_STR_ARG(head), SW_STR_ARG(tail)),
+                      or_shorter(e, head, PHRASE("户号%.*s", SW_STR_ARG(tail))));
 }
 
 /* ---- entries ------------------------------------------------------------------------------ */

@@ -2,6 +2,7 @@
  * and the head's full name, plus a distinguishing detail if another household in the village has
  * the same group and name. */
 #include "base/text/utf8.h"
+#include "core/engine/state/search_index.h"
 #include "core/engine/state/state_internal.h"
 #include <stdlib.h>
 
@@ -97,12 +98,14 @@ static uint32_t next_namesake(const struct sw_engine *e, uint32_t household, uin
 {
     const struct sw_registry *r = &e->registry;
     const struct sw_str head = sw_head_pseudonym(e, household);
+    struct sw_term_lookup lookup = sw_term_lookup(e->search, head);
 
     while ((after = next_candidate(e, SAME_HEAD, household, after)) != SW_NONE) {
         struct sw_str own, other;
 
-        if (after == household || !sw_household_is_current(&r->household[after]) ||
-            !sw_is_headed_by(e, after, head))
+        /* The search index rules out most households without a look at their histories. */
+        if (after == household || !sw_term_may_occur(&lookup, after) ||
+            !sw_household_is_current(&r->household[after]) || !sw_is_headed_by(e, after, head))
             continue;
         own = sw_group_pseudonym(e, household);
         other = sw_group_pseudonym(e, after);

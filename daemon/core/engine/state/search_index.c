@@ -1,6 +1,7 @@
 /* search_index.c - stores the households' signatures; see search_index.h. */
 #include "core/engine/state/search_index.h"
 #include <shouwang/base/hash.h>
+#include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -91,4 +92,22 @@ uint64_t sw_search_index_candidates(const struct sw_search_index *x, uint32_t bl
         }
     }
     return found | sw_search_index_stale(x, block);
+}
+
+struct sw_term_lookup sw_term_lookup(const struct sw_search_index *x, struct sw_str term)
+{
+    struct sw_term_lookup lookup = {.index = x, .block = SW_NONE};
+
+    sw_signature_add(&lookup.wanted, term);
+    return lookup;
+}
+
+bool sw_term_may_occur(struct sw_term_lookup *lookup, uint32_t household)
+{
+    if (lookup->block != household / BLOCK_HOUSEHOLDS) {
+        lookup->block = household / BLOCK_HOUSEHOLDS;
+        lookup->candidates =
+            sw_search_index_candidates(lookup->index, lookup->block, &lookup->wanted);
+    }
+    return (lookup->candidates >> household % BLOCK_HOUSEHOLDS & 1) != 0;
 }

@@ -42,4 +42,17 @@ uint64_t sw_search_index_stale(const struct sw_search_index *x, uint32_t block);
 uint64_t sw_search_index_candidates(const struct sw_search_index *x, uint32_t block,
                                     const struct sw_signature *wanted);
 
+/* Asks for one term in several households, which mostly share their block. */
+struct sw_term_lookup {
+    const struct sw_search_index *index;
+    struct sw_signature wanted;
+    uint32_t block; /* the last that was asked for, or SW_NONE */
+    uint64_t candidates;
+};
+
+/* Begins such a lookup. The index must not change while it is used. */
+struct sw_term_lookup sw_term_lookup(const struct sw_search_index *x, struct sw_str term);
+/* Returns false if the household certainly lacks the term. */
+bool sw_term_may_occur(struct sw_term_lookup *lookup, uint32_t household);
+
 #endif
