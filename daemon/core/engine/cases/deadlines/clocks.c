@@ -217,12 +217,23 @@ void sw_stages_take_back(struct sw_engine *e, uint32_t index, enum sw_duty_kind 
 {
     const struct sw_duty *d = &sw_case_at(e, index)->duty[kind];
     struct period p;
+    int32_t least = 0, most = d->stages_done / 100 - 1; /* the hundreds to take back */
 
     if (sw_duty_due(e, d) == SW_TIME_NEVER)
         return;
     p = period_of(e, sw_case_at(e, index), d);
-    while (d->stages_done >= 200 && moment_of(e, &p, d->stages_done) > after)
-        sw_duty_edit(e, index, kind)->stages_done -= 100;
+    /* Bisect, because an old red case has had hundreds of stages, and each takes a walk through the
+     * calendar. */
+    while (least < most) {
+        const int32_t middle = least + (most - least) / 2;
+
+        if (moment_of(e, &p, d->stages_done - 100 * middle) > after)
+            least = middle + 1;
+        else
+            most = middle;
+    }
+    if (least > 0)
+        sw_duty_edit(e, index, kind)->stages_done -= 100 * least;
 }
 
 void sw_clocks_follow_rules(struct sw_engine *e)
