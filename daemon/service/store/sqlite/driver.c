@@ -235,20 +235,22 @@ static int begin(struct sw_store_cursor *u)
     return rc;
 }
 
+/* Finds the column once, where sqlite3_column_type() and its relatives would each find it again.
+ * Its value needs no protection, since the connection has no mutex. */
 static struct sw_cell column(sqlite3_stmt *stmt, int at)
 {
-    int type = sqlite3_column_type(stmt, at);
+    sqlite3_value *value = sqlite3_column_value(stmt, at);
+    const int type = sqlite3_value_type(value);
     struct sw_cell v = {.kind = type == SQLITE_TEXT ? SW_CELL_TEXT : SW_CELL_BYTES};
 
     if (type == SQLITE_INTEGER)
-        return (struct sw_cell){.kind = SW_CELL_INT, .i = sqlite3_column_int64(stmt, at)};
+        return (struct sw_cell){.kind = SW_CELL_INT, .i = sqlite3_value_int64(value)};
     if (type == SQLITE_FLOAT)
-        return (struct sw_cell){.kind = SW_CELL_REAL, .d = sqlite3_column_double(stmt, at)};
+        return (struct sw_cell){.kind = SW_CELL_REAL, .d = sqlite3_value_double(value)};
     if (type == SQLITE_NULL)
         return (struct sw_cell){.kind = SW_CELL_NULL};
-    /* Read text as a blob too, because sqlite3_column_text() may copy the value to add a NUL. */
-    v.s.p = sqlite3_column_blob(stmt, at);
-    v.s.n = (size_t)sqlite3_column_bytes(stmt, at);
+    /* Read text as a blob too, because sqlite3_value_text() may copy the value to add a NUL. */
+    v.s = bytes_of(value);
     return v;
 }
 
