@@ -8,6 +8,7 @@
 #include "core/engine/state/frame/examples.h"
 #include "core/engine/state/frame/memo.h"
 #include "core/engine/state/frame/payers.h"
+#include "core/engine/state/records.h"
 #include "core/model/register/members.h"
 #include "office/benefits/benefits_internal.h"
 #include "office/register/register.h"
@@ -414,6 +415,7 @@ struct tally {
 /* One pass over the households. Each array of tallies has one for every rule. */
 struct scan {
     struct sw_rule_set rules;
+    bool needs_referral;    /* a household that was never referred adds nothing */
     struct tally *county;   /* NULL unless totals are wanted */
     struct tally **of_area; /* NULL for an area without claims */
 };
@@ -534,16 +536,23 @@ struct brief {
     uint8_t qualifies, referral;
 };
 
-static struct sw_str compute_briefs(struct sw_engine *e, uint32_t household)
+/* Returns the briefs of a household under some rules or, if `only` is NULL, under all. */
+static struct sw_str briefs_of(struct sw_engine *e, uint32_t household,
+                               const struct sw_rule_set *only)
 {
     size_t n;
-    const struct sw_claim *c = sw_claims_of(e, household, NULL, &n);
+    const struct sw_claim *c = sw_claims_of(e, household, only, &n);
     struct brief *all = SW_ARENA_ARRAY(&e->arena, struct brief, n + 1);
 
     for (size_t i = 0; i < n; i++)
         all[i] = (struct brief){c[i].rule, c[i].person, (uint16_t)c[i].status, c[i].qualifies,
                                 (uint8_t)sw_referral_of(e, &c[i]).state};
     return (struct sw_str){(const char *)all, n * sizeof(*all)};
+}
+
+static struct sw_str compute_briefs(struct sw_engine *e, uint32_t household)
+{
+    return briefs_of(e, household, NULL);
 }
 
 void sw_claims_prepare(struct sw_engine *e, uint32_t household)
@@ -560,10 +569,14 @@ static void scan_household(struct sw_listing *l, struct scan *s, uint32_t househ
     struct sw_str briefs;
     struct brief b;
 
-    if (!sw_listing_covers(l, sw_place_of(e, household)))
+    if (!sw_listing_covers(l, sw_place_of(e, household)) ||
+        (s->needs_referral &&
+         sw_first_record_day(e, household, e->rules->referral, 0) == SW_DAY_NEVER))
         return;
     sw_arena_reset(&e->arena);
-    briefs = sw_memo_get(e, household, MEMO_CLAIMS, compute_briefs);
+    briefs = sw_memo_has(e, household, MEMO_CLAIMS)
+                 ? sw_memo_get(e, household, MEMO_CLAIMS, compute_briefs)
+                 : briefs_of(e, household, &s->rules);
     for (size_t at = 0; at < briefs.n; at += sizeof(b)) {
         struct entry x;
 
@@ -612,6 +625,7 @@ static void each_claim(struct sw_listing *l)
 
     if (sw_listing_filter(l, "totals").text.n > 0)
         s.county = sw_calloc(e->rules->n_rules + 1, sizeof(*s.county));
+    s.needs_referral = s.county == NULL && sw_listing_filter(l, "referral").text.n > 0;
     offer_households(l, &s);
     SW_PUT_FIELDS(l->context, TOTALS);
     for (uint32_t area = 0; area < sw_area_count(e); area++)

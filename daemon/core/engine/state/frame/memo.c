@@ -145,3 +145,11 @@ struct sw_str sw_memo_get(struct sw_engine *view, uint32_t household, enum sw_me
         *result = sw_intern_add(&view->memo->results, compute(view, household)) + 1;
     return sw_intern_text(&view->memo->results, *result - 1);
 }
+
+bool sw_memo_has(const struct sw_engine *view, uint32_t household, enum sw_memo_kind kind)
+{
+    const struct sw_memo *m = view->memo;
+
+    return m != NULL && m->day == view->today && household < m->of_household.n &&
+           m->of_household.at[household].result[kind] != 0;
+}

@@ -30,5 +30,8 @@ void sw_memo_free(struct sw_memo *m);
  * such function. The bytes are not aligned, and are valid until the next call. */
 struct sw_str sw_memo_get(struct sw_engine *view, uint32_t household, enum sw_memo_kind kind,
                           sw_memo_compute *compute);
+/* Checks whether the view's memo has a result of this kind for the household, which may be out of
+ * date. A caller that needs only a part of a missing result may rather compute that part. */
+bool sw_memo_has(const struct sw_engine *view, uint32_t household, enum sw_memo_kind kind);
 
 #endif
