@@ -6,7 +6,6 @@
 #include "office/courses/courses_internal.h"
 #include "service/store/cursor.h"
 #include <shouwang/base/directory.h>
-#include <stdio.h>
 
 static void begin_record(struct sw_record_reader *r)
 {
@@ -26,17 +25,27 @@ static void end_record(struct sw_record_reader *r, struct sw_outline_record *rec
 
 /* ---- what a step says --------------------------------------------------------------------- */
 
-/* Returns the string member `key` of a step's data, at any depth, or an empty string. */
-static struct sw_str member_of(struct sw_str data, const char *key)
+/* Returns what stands in a step's data between the first `opening` and the next quotation mark.
+ * Most steps have long evidence, of which no figure needs anything, so only alerts are parsed. */
+static struct sw_str text_after(struct sw_str data, const char *opening)
 {
     struct sw_str value = SW_STR("");
     struct sw_str before;
-    char opening[32];
 
-    snprintf(opening, sizeof(opening), "\"%s\":\"", key);
     if (data.n > 0 && sw_str_cut(&data, opening, &before))
         sw_str_split(&data, '"', &value);
     return value;
+}
+
+/* Returns the string member `key` of a step's data, at any depth, or an empty string. */
+#define MEMBER_OF(data, key) text_after(data, "\"" key "\":\"")
+
+/* Reads the deadline from a step's data, and returns whether there is such a member. */
+static bool read_due(struct sw_str data, sw_time *due)
+{
+    const struct sw_str rest = text_after(data, "\"due_us\":");
+
+    return rest.n > 0 && sw_str_int(sw_str_sub(rest, 0, sw_digits_at(rest, 0)), due);
 }
 
 /* Returns the bit of the figure for an outcome, or 0 if it is not the result of a visit. */
@@ -54,7 +63,7 @@ static void read_findings(const struct sw_step_row *row, struct sw_step_outline 
 {
     const struct sw_str outcome = sw_step_can_alert(s->kind) || s->kind == STEP_CLOSED
                                       ? SW_STR("")
-                                      : member_of(row->data, "outcome");
+                                      : MEMBER_OF(row->data, "outcome");
 
     s->outcome = outcome.n == 0                    ? SW_STATED_NONE
                  : sw_str_is(outcome, "withdrawn") ? SW_STATED_WITHDRAWN
@@ -62,51 +71,50 @@ static void read_findings(const struct sw_step_row *row, struct sw_step_outline 
                                                    : SW_STATED_OTHER;
     s->finding = finding_of(outcome);
     if (s->kind == STEP_ACKNOWLEDGED)
-        s->denial = finding_of(member_of(row->data, "finding"));
+        s->denial = finding_of(MEMBER_OF(row->data, "finding"));
     if (s->denial == 0)
         s->denial = finding_of(sw_step_alert_denial(s->kind, row->text));
 }
 
 /* Returns the bits of enum sw_effort in which a message or its delivery counts. */
-static uint8_t efforts_of(enum sw_step kind, const struct sw_json *data)
+static uint8_t efforts_of(enum sw_step kind, struct sw_str data)
 {
     enum sw_delivery_status status;
 
     if (kind == STEP_MESSAGE)
-        return (uint8_t)((sw_json_text(data, "to").n > 0) << SW_TEXTS |
-                         sw_str_is(sw_json_text(data, "kind"), "question") << SW_QUESTIONS);
+        return (uint8_t)((MEMBER_OF(data, "to").n > 0) << SW_TEXTS |
+                         sw_str_is(MEMBER_OF(data, "kind"), "question") << SW_QUESTIONS);
     if (kind != STEP_RECEIPT)
         return 0;
-    status = sw_delivery_status_parse(sw_json_text(data, "state"));
+    status = sw_delivery_status_parse(MEMBER_OF(data, "state"));
     return sw_delivery_statuses[status].is_lost && status != SW_DELIVERY_UNKNOWN
                ? 1 << SW_UNDELIVERED
                : 0;
 }
 
-static void read_data(const struct sw_step_row *row, const struct sw_json *data,
-                      struct sw_outline_record *record)
+static void read_data(const struct sw_step_row *row, struct sw_outline_record *record)
 {
+    const struct sw_str outcome = MEMBER_OF(row->data, "outcome");
     const enum sw_step kind = record->step.kind;
     const enum sw_step_response response =
         kind < SW_STEP_KINDS ? sw_step_kinds[kind].says : RESPONSE_NONE;
 
-    record->has_data = data != NULL;
-    record->has_due = sw_json_get(data, "due_us") != NULL;
-    record->due = sw_json_int(data, "due_us");
-    record->has_state = sw_json_get(data, "state") != NULL;
-    record->copes = sw_str_is(sw_json_text(data, "outcome"), "copes");
-    record->is_cleared = sw_str_is(sw_json_text(data, "outcome"), "cleared");
+    record->has_data = row->data.n > 0;
+    record->has_due = read_due(row->data, &record->due);
+    record->has_state = MEMBER_OF(row->data, "state").n > 0;
+    record->copes = sw_str_is(outcome, "copes");
+    record->is_cleared = sw_str_is(outcome, "cleared");
     record->is_visit = response > RESPONSE_ANSWERED || sw_step_alert_denial(kind, row->text).n > 0;
-    record->efforts = efforts_of(kind, data);
+    record->efforts = efforts_of(kind, row->data);
 }
 
-static void add_alert_texts(struct sw_record_reader *r, struct sw_str text,
-                            const struct sw_json *data)
+static void add_alert_texts(struct sw_record_reader *r, struct sw_str text)
 {
     static const char *const keys[] = {"level", "level_label", "owner_role", "owner_role_label"};
+    const struct sw_json *data = text.n == 0 ? NULL : sw_stored_json(text, &r->arena);
 
-    sw_record_add_text(r, member_of(text, "news_rule"));
-    sw_record_add_text(r, member_of(text, "case_rule"));
+    sw_record_add_text(r, MEMBER_OF(text, "news_rule"));
+    sw_record_add_text(r, MEMBER_OF(text, "case_rule"));
     for (size_t i = 0; i < SW_COUNTOF(keys); i++)
         sw_record_add_text(r, sw_json_text(data, keys[i]));
     for (const struct sw_json *v = sw_json_first(data, "causes"); v != NULL; v = v->next) {
@@ -125,18 +133,16 @@ static void read_step(struct sw_record_reader *r, struct sw_store_cursor *u,
     const struct sw_step_row row = sw_get_step(u);
     const enum sw_step kind = sw_step_by_name(row.kind);
     const bool is_unsent = sw_get_int(u) != 0;
-    const struct sw_json *data;
 
-    data = row.data.n == 0 ? NULL : sw_stored_json(row.data, &r->arena);
     record->position = position;
     record->step = (struct sw_step_outline){row.at, (uint32_t)row.number, .kind = (uint8_t)kind};
     record->is_alert = sw_step_can_alert(kind) && !(is_unsent && sw_step_says_known(sw_get_str(u)));
     read_findings(&row, &record->step);
-    read_data(&row, data, record);
+    read_data(&row, record);
     sw_record_add_text(r, row.actor);
-    sw_record_add_text(r, sw_json_text(data, "state"));
+    sw_record_add_text(r, MEMBER_OF(row.data, "state"));
     if (sw_step_can_alert(kind))
-        add_alert_texts(r, row.data, data);
+        add_alert_texts(r, row.data);
 }
 
 static void read_case(struct sw_record_reader *r, struct sw_store_cursor *u,

@@ -138,7 +138,7 @@ struct sw_outlines {
     struct sw_intern bill_groups; /* kind, gateway, rule and area, each followed by a NUL */
 };
 
-/* Adds what has been stored since *all was last read, at about 10 µs per step. Returns the
+/* Adds what has been stored since *all was last read, at about 3 µs per step. Returns the
  * database's error if that fails. Neither the zone nor a stored row may have changed meanwhile. */
 enum sw_code sw_query_outlines(struct sw_query *q, const struct sw_zone *zone,
                                enum sw_outline_parts parts, struct sw_outlines *all,

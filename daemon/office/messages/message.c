@@ -139,6 +139,12 @@ static struct sw_sort_key newest_first(const struct sw_listing *l, const void *i
     return SW_SORT_KEY(-input, -number);
 }
 
+/* What the filter "to" stands for. */
+struct receiver {
+    struct sw_str stored;  /* the pseudonym of a phone, or else the text as it was typed */
+    struct sw_str as_name; /* the pseudonym of a member of staff with that name */
+};
+
 static void offer(void *listing, const struct sw_queue_row *row)
 {
     sw_listing_offer(listing, row);
@@ -146,6 +152,7 @@ static void offer(void *listing, const struct sw_queue_row *row)
 
 static void each_message(struct sw_listing *l)
 {
+    const struct receiver *to = l->context;
     struct sw_filter_value number = sw_listing_filter(l, "case");
     char cursor[48] = "";
     struct sw_queue_filter filter = {
@@ -153,7 +160,8 @@ static void each_message(struct sw_listing *l)
         .status = sw_listing_filter(l, "status").text,
         .number = number.number,
         .waiting_only = sw_listing_filter(l, "waiting").text.n > 0,
-        .to = *(const struct sw_str *)l->context,
+        .to = to->stored,
+        .to_name = to->as_name,
         .limit = l->paging->limit + 1,
     };
 
@@ -166,8 +174,7 @@ static void each_message(struct sw_listing *l)
         sw_query_queue(l->query, &filter, offer, l, &l->err);
 }
 
-/* The stored messages. The listing's context points to the struct sw_str that the filter "to"
- * stands for: a cadre's id, or the pseudonym of a name or phone. */
+/* The stored messages. The listing's context is a struct receiver. */
 static const struct sw_resource message_resource = {
     .type = &sw_message_type,
     .put = put_message,
@@ -187,9 +194,8 @@ static const struct sw_resource message_resource = {
 
 /* ---- operations ----------------------------------------------------------------------------- */
 
-/* Returns the pseudonym of the staff member's name or of the phone that `typed` gives, which may be
- * masked as in 138****8000 or 王芳（138****8000）. Returns `typed` if there is none, since it may
- * be a cadre's id. */
+/* Returns the pseudonym of the phone that `typed` gives, which may be masked as in 138****8000 or
+ * 王芳（138****8000）. Returns `typed` if there is none, since it may be a cadre's id or name. */
 static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
 {
     const struct sw_directory *d;
@@ -201,15 +207,13 @@ static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
     if (typed.n == SW_PHONE_SIZE - 1 && sw_digits_at(typed, 0) == typed.n &&
         sw_query_pseudonym(call->query, typed, &token, &err) == SW_OK)
         return sw_buf_move(&token, &call->arena);
-    d = typed.n == 0 ? NULL : sw_call_directory(call);
+    d = sw_str_has(typed, "****") ? sw_call_directory(call) : NULL;
     for (uint32_t next = 0; d != NULL && sw_directory_next(d, &next, &is);) {
         char masked[16] = "";
 
         if (is.key.p[0] == SW_PERSONAL_PHONE)
             sw_mask_phone(is.value, masked);
-        else if (is.key.p[0] != SW_PERSONAL_STAFF)
-            continue;
-        if (sw_str_eq(typed, is.value) || (masked[0] != '\0' && sw_str_has(typed, masked))) {
+        if (masked[0] != '\0' && sw_str_has(typed, masked)) {
             sw_pseudonym_of_key(is.key.p, is.value, &token);
             return sw_buf_move(&token, &call->arena);
         }
@@ -220,7 +224,9 @@ static struct sw_str stored_receiver(struct sw_call *call, struct sw_str typed)
 static enum sw_status message_list(struct sw_call *call)
 {
     struct sw_str to = sw_str(sw_call_phone(call, sw_arg(call, "to").p));
-    struct sw_str stored;
+    struct sw_buf name = {0};
+    struct receiver receiver;
+    struct sw_err err;
     enum sw_status status;
 
     if (sw_call_config(call) == NULL)
@@ -229,8 +235,10 @@ static enum sw_status message_list(struct sw_call *call)
         return sw_call_forward(call);
     if (sw_call_database(call) == NULL)
         return SW_STATUS_FAILED;
-    stored = stored_receiver(call, to);
-    status = sw_call_list_from(call, &stored);
+    if (to.n > 0 && sw_query_staff_pseudonym(call->query, to, &name, &err) != SW_OK)
+        return sw_call_error(call, &err);
+    receiver = (struct receiver){stored_receiver(call, to), sw_buf_move(&name, &call->arena)};
+    status = sw_call_list_from(call, &receiver);
     /* Explain an empty list: either nothing was sent to this recipient, or the name is unknown. */
     if (call->paging.taken == 0 && to.n > 0)
         sw_call_note(call, _("no such message to %.*s"), SW_STR_ARG(to));

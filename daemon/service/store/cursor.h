@@ -41,6 +41,8 @@ enum sw_query_id {
     QUERY_QUEUE_WAITING,
     QUERY_QUEUE_STATUS,
     QUERY_QUEUE_CASELESS,
+    QUERY_QUEUE_ONE, /* likewise, but only the message whose row id is one less than `before` */
+    QUERY_RECEIVERS, /* selects the row id and receiver of the messages before one, newest first */
     /* Selects rejected inputs, newest first, as the members of struct sw_rejected_row. The
      * parameters are a row limit, the lowest and highest id, feed, reason, earliest time, and
      * whether to leave out those already retried or dropped. */

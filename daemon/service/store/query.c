@@ -311,27 +311,43 @@ static void note_phone(void *phones, const struct sw_queue_row *m)
         sw_intern_add(phones, m->out.message.to);
 }
 
-/* Collects the phones of the cadre with this id or name, from the steps that record messages. */
-static enum sw_code find_phones(struct sw_query *q, struct sw_str cadre, struct sw_intern *phones,
-                                struct sw_err *err)
+/* Checks whether a step's text says that its message went to `receiver`. */
+static bool is_addressed_to(struct sw_str text, struct sw_str receiver)
 {
-    struct sw_store_cursor u = sw_query_cursor(q, QUERY_MESSAGE_STEPS);
+    struct sw_str way;
+
+    if (receiver.n == 0 || !sw_str_cut(&text, "→", &way) || !sw_str_starts(text, receiver))
+        return false;
+    text = sw_str_sub(text, receiver.n, text.n);
+    return sw_str_starts(text, SW_STR("（")) || sw_str_starts(text, SW_STR("："));
+}
+
+/* Collects the phones of the cadre with this id or name, from the steps that record messages. */
+static enum sw_code find_phones(struct sw_query *q, const struct sw_queue_filter *f,
+                                struct sw_intern *phones, struct sw_err *err)
+{
+    struct sw_buf id = {0};
     struct sw_arena arena = {0};
     enum sw_code rc = SW_OK;
+    struct sw_store_cursor u = sw_query_cursor(q, QUERY_MESSAGE_STEPS);
 
+    sw_buf_cstr(&id, "\"cadre\":");
+    sw_jw_str(&(struct sw_jw){.out = &id}, f->to);
     while (rc == SW_OK && sw_cursor_next(&u)) {
-        struct sw_str text = sw_get_str(&u);
-        const struct sw_json *data = sw_stored_json(sw_get_str(&u), &arena);
+        const struct sw_str text = sw_get_str(&u);
+        const struct sw_str data = sw_get_str(&u);
 
-        if (sw_str_eq(sw_json_text(data, "cadre"), cadre) ||
-            sw_str_has(text, sw_arena_printf(&arena, "→%.*s（", SW_STR_ARG(cadre)).p) ||
-            sw_str_has(text, sw_arena_printf(&arena, "→%.*s：", SW_STR_ARG(cadre)).p))
-            rc = sw_query_message(q, sw_json_text(data, "message"), note_phone, phones, err);
+        if (sw_str_find(data, sw_buf_view(&id)) == data.n && !is_addressed_to(text, f->to_name) &&
+            !is_addressed_to(text, f->to))
+            continue;
+        rc = sw_query_message(q, sw_json_text(sw_stored_json(data, &arena), "message"), note_phone,
+                              phones, err);
         if (rc == SW_ENOTFOUND)
             rc = SW_OK;
         sw_arena_reset(&arena);
     }
     sw_arena_free(&arena);
+    sw_buf_free(&id);
     return sw_cursor_finish(&u, rc, err);
 }
 
@@ -363,41 +379,88 @@ static bool has_number(struct sw_str text, struct sw_str digits)
     return false;
 }
 
-enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
-                            void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
-                            struct sw_err *err)
+/* One call of sw_query_queue(). */
+struct queue_scan {
+    struct sw_query *q;
+    const struct sw_queue_filter *f;
+    void (*row)(void *ctx, const struct sw_queue_row *m);
+    void *ctx;
+    struct sw_intern phones; /* those that f->to stands for */
+    bool is_glob;            /* f->to has a wildcard */
+    int64_t left;            /* the rows that are still wanted */
+    struct sw_err *err;
+};
+
+static bool is_wanted_receiver(const struct queue_scan *s, struct sw_str to)
 {
-    int64_t before = f->before.n == 0 ? INT64_MAX : sw_message_rowid(f->before);
+    return s->f->to.n == 0 || sw_intern_find(&s->phones, to) != SW_NONE ||
+           (s->is_glob && matches_glob(s->f->to, to));
+}
+
+/* Passes on the matching rows of QUERY_QUEUE or one of its relatives. */
+static enum sw_code scan_queue(struct queue_scan *s, enum sw_query_id query, int64_t before)
+{
+    const struct sw_queue_filter *f = s->f;
+    struct sw_store_cursor u = sw_query_cursor(s->q, query);
     char id[MESSAGE_ID_SIZE];
     struct sw_queue_row r;
-    struct sw_store_cursor u;
-    struct sw_intern phones = {.count = 0};
-    int64_t left = rows_of(f->limit);
-    enum sw_code rc;
 
-    if (before == 0)
-        return sw_fail(err, SW_EINVALID, _("\"%.*s\" is no message id (input-number)"),
-                       SW_STR_ARG(f->before));
-    rc = f->to.n > 0 && !is_phone(f->to) ? find_phones(q, f->to, &phones, err) : SW_OK;
-    u = sw_query_cursor(q, queue_text(f));
     sw_put_int(&u, before);
     sw_put_str(&u, f->gateway);
     sw_put_str(&u, f->status);
     sw_put_int(&u, f->number);
     sw_put_int(&u, f->waiting_only);
-    sw_put_int(&u, f->to.n + f->caseless_with.n > 0 ? INT64_MAX : left);
-    while (rc == SW_OK && left > 0 && sw_cursor_next(&u)) {
+    sw_put_int(&u, f->to.n + f->caseless_with.n > 0 ? INT64_MAX : s->left);
+    while (s->left > 0 && sw_cursor_next(&u)) {
         sw_query_get_message(&u, id, &r);
-        if (f->caseless_with.n > 0 && !has_number(r.out.message.body, f->caseless_with))
-            continue;
-        if (f->to.n == 0 || matches_glob(f->to, r.out.message.to) ||
-            sw_intern_find(&phones, r.out.message.to) != SW_NONE) {
-            row(ctx, &r);
-            left--;
+        if ((f->caseless_with.n == 0 || has_number(r.out.message.body, f->caseless_with)) &&
+            is_wanted_receiver(s, r.out.message.to)) {
+            s->row(s->ctx, &r);
+            s->left--;
         }
     }
-    sw_intern_free(&phones);
-    return sw_cursor_finish(&u, rc, err);
+    return sw_cursor_end(&u, s->err);
+}
+
+/* Does the same for all messages, but reads the whole row only if the receiver is wanted. */
+static enum sw_code scan_receivers(struct queue_scan *s, int64_t before)
+{
+    struct sw_store_cursor u = sw_query_cursor(s->q, QUERY_RECEIVERS);
+    enum sw_code rc = SW_OK;
+
+    sw_put_int(&u, before);
+    while (rc == SW_OK && s->left > 0 && sw_cursor_next(&u)) {
+        const int64_t id = sw_get_int(&u);
+
+        if (is_wanted_receiver(s, sw_get_str(&u)))
+            rc = scan_queue(s, QUERY_QUEUE_ONE, id + 1);
+    }
+    return sw_cursor_finish(&u, rc, s->err);
+}
+
+enum sw_code sw_query_queue(struct sw_query *q, const struct sw_queue_filter *f,
+                            void (*row)(void *ctx, const struct sw_queue_row *m), void *ctx,
+                            struct sw_err *err)
+{
+    const int64_t before = f->before.n == 0 ? INT64_MAX : sw_message_rowid(f->before);
+    const enum sw_query_id query = queue_text(f);
+    struct queue_scan s = {q, f, row, ctx, .left = rows_of(f->limit), .err = err};
+    enum sw_code rc = SW_OK;
+
+    if (before == 0)
+        return sw_fail(err, SW_EINVALID, _("\"%.*s\" is no message id (input-number)"),
+                       SW_STR_ARG(f->before));
+    if (f->to.n == 0)
+        return scan_queue(&s, query, before);
+    sw_intern_add(&s.phones, f->to);
+    if (!is_phone(f->to)) {
+        s.is_glob = sw_str_has(f->to, "*") || sw_str_has(f->to, "?") || sw_str_has(f->to, "[");
+        rc = find_phones(q, f, &s.phones, err);
+    }
+    if (rc == SW_OK)
+        rc = query == QUERY_QUEUE ? scan_receivers(&s, before) : scan_queue(&s, query, before);
+    sw_intern_free(&s.phones);
+    return rc;
 }
 
 enum sw_code sw_query_message(struct sw_query *q, struct sw_str id,

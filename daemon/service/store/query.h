@@ -30,6 +30,9 @@ enum sw_code sw_query_check_key(const char *path, const char *key_file, struct s
  * Returns SW_EBAD if the key file cannot be read. */
 enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
                                 struct sw_err *err) SW_MUST_USE;
+/* Does the same for the name of a member of staff. */
+enum sw_code sw_query_staff_pseudonym(struct sw_query *q, struct sw_str name, struct sw_buf *out,
+                                      struct sw_err *err) SW_MUST_USE;
 
 struct sw_case_filter {
     struct sw_str owner; /* only cases of the cadre with this id; empty matches all */
@@ -86,9 +89,10 @@ struct sw_queue_filter {
     int64_t number;        /* only messages about the case with this number; 0 matches all */
     /* only messages that are still to be sent, and so have no delivery status */
     bool waiting_only;
-    /* The recipient: a full phone number, a masked one as lists show it (138****8001), or a cadre's
-     * id or name, which selects all messages to that cadre's phone. Empty matches all. */
+    /* The recipient: the pseudonym of a phone number, or a cadre's id, which selects all
+     * messages to that cadre's phones. Empty matches all. */
     struct sw_str to;
+    struct sw_str to_name; /* the pseudonym that `to` has if it is a cadre's name; may be empty */
     /* If not empty, only messages about no case whose text has this number, such as a visit number.
      */
     struct sw_str caseless_with;

@@ -61,18 +61,29 @@ static enum sw_code read_keys(struct sw_query *q, struct sw_lease *lease, struct
     return rc;
 }
 
-enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
-                                struct sw_err *err)
+static enum sw_code put_pseudonym(struct sw_query *q, enum sw_personal kind, struct sw_str value,
+                                  struct sw_buf *out, struct sw_err *err)
 {
     struct sw_key_file keys = {0};
     enum sw_code rc = read_key_file(q, &keys, err);
 
     if (rc == SW_OK)
-        sw_pseudonym_of(keys.county,
-                        number.n == SW_PHONE_SIZE - 1 ? SW_PERSONAL_PHONE : SW_PERSONAL_NUMBER,
-                        number, out);
+        sw_pseudonym_of(keys.county, kind, value, out);
     sw_key_file_free(&keys);
     return rc;
+}
+
+enum sw_code sw_query_pseudonym(struct sw_query *q, struct sw_str number, struct sw_buf *out,
+                                struct sw_err *err)
+{
+    return put_pseudonym(q, number.n == SW_PHONE_SIZE - 1 ? SW_PERSONAL_PHONE : SW_PERSONAL_NUMBER,
+                         number, out, err);
+}
+
+enum sw_code sw_query_staff_pseudonym(struct sw_query *q, struct sw_str name, struct sw_buf *out,
+                                      struct sw_err *err)
+{
+    return put_pseudonym(q, SW_PERSONAL_STAFF, name, out, err);
 }
 
 /* Compiles the packed rule files of a ruleset that the database stores. Returns NULL with *err set

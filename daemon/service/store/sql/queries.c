@@ -58,6 +58,17 @@
     " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
     " AND later.number = step.number AND later.kind = 'not_sent'"
 
+/* The kinds of step that chase an answer. They are most of all steps, and no figure needs more of
+ * them than their data, which about half of them lack. */
+#define IS_CHASING                                                                                 \
+    "step.kind IN ('reminded', 'escalated', 'deferred', 'message', 'receipt', 'sent', 'question')"
+/* Gives a column of any other step. Those of a chasing step are not decrypted. */
+#define UNLESS_CHASING(column)                                                                     \
+    "(SELECT " column " FROM step whole WHERE NOT " IS_CHASING " AND whole.id = step.id)"
+#define OUTLINE_COLUMNS                                                                            \
+    "number, at, kind, " UNLESS_CHASING("unseal('step.actor', actor)") ", " UNLESS_CHASING(        \
+        STEP_TEXT) ", seq, " STEP_DATA
+
 #define FAULTS     " FROM review_item WHERE kind = 'fault'"
 #define RECOVERIES FAULTS " AND state = 'obsolete'"
 /* Gives the highest key of some rows. A search from the table's end stops at the first of them. */
@@ -87,6 +98,8 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_QUEUE_WAITING] = QUEUE("state <> 2"),
     [QUERY_QUEUE_STATUS] = QUEUE("status = ?3"),
     [QUERY_QUEUE_CASELESS] = QUEUE("number IS NULL"),
+    [QUERY_QUEUE_ONE] = QUEUE("id = CAST(?1 AS bigint) - 1"),
+    [QUERY_RECEIVERS] = "SELECT id, " RECEIVER " FROM message WHERE id < ?1 ORDER BY id DESC",
     [QUERY_OPEN_REFUSALS] =
         ("SELECT (SELECT count(*) FROM rejected WHERE row_key <> 0 AND ended = 0),"
          " (SELECT count(*) FROM rejected WHERE row_key = 0 AND ended = 0 AND feed <> '')"),
@@ -116,13 +129,15 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_WAITING] = "SELECT 'messages.waiting', count(*) FROM message WHERE state <> 2",
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
     [QUERY_RECORD] = "SELECT id, " STEP_COLUMNS " FROM step ORDER BY id",
-    [QUERY_STEP_OUTLINES] = ("SELECT id, " STEP_COLUMNS ", (SELECT id" UNSENT_STEP "),"
+    [QUERY_STEP_OUTLINES] = ("SELECT id, " OUTLINE_COLUMNS ", (SELECT id" UNSENT_STEP "),"
                              " (SELECT " STEP_TEXT UNSENT_STEP ") FROM step"
-                             " WHERE step.id > ?1 ORDER BY step.id"),
+                             " WHERE step.id > ?1 AND (length(data) > 0 OR NOT " IS_CHASING ")"
+                             " ORDER BY step.id"),
     [QUERY_CASE_OUTLINES] =
         ("SELECT number, opened, state, owner, CASE WHEN outcome = 'copes' THEN closed END,"
          " household, area, unseal('cases.place', place) FROM cases"
-         " WHERE number IN (SELECT number FROM step WHERE id > ?1)"),
+         " WHERE number IN (SELECT number FROM step WHERE ?1 > 0 AND id > ?1"
+         " UNION ALL SELECT number FROM cases WHERE ?1 = 0)"),
     [QUERY_TASK_OUTLINES] =
         "SELECT id, opened, rule, household, area FROM task WHERE id > ?1 ORDER BY id",
     [QUERY_MESSAGE_OFFSET] = "SELECT message_offset FROM county",

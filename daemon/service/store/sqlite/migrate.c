@@ -95,11 +95,16 @@ static const char *const format_7[] = {
     "ALTER TABLE message ADD COLUMN unanswered_at INTEGER;",
     "ALTER TABLE message ADD COLUMN area TEXT;", "ALTER TABLE message ADD COLUMN rule TEXT;", NULL};
 
+static const char *const format_8[] = {
+    /* What `message list --to` reads in place of whole tables. Both grow only at their ends. */
+    "CREATE INDEX message_receiver ON message(id, receiver);",
+    "CREATE INDEX step_message ON step(id) WHERE kind = 'message';",
+    /* No query uses it. */
+    "DROP INDEX step_outline;", NULL};
+
 const struct sw_migration sw_migrations[] = {
-    {schema, make_identity},
-    {release_4_1, NULL},
-    {format_6, NULL},
-    {format_7, NULL},
+    {schema, make_identity}, {release_4_1, NULL}, {format_6, NULL},
+    {format_7, NULL},        {format_8, NULL},
 };
 const size_t sw_migration_count = SW_COUNTOF(sw_migrations);
 const size_t sw_schema_version = SW_FIRST_VERSION - 1 + SW_COUNTOF(sw_migrations);
