@@ -86,6 +86,7 @@ struct sw_call {
     bool is_unfinished;
     uint32_t review;    /* the review item in which the command has left something waiting, or 0 */
     bool is_background; /* a page has made the request by itself, so nobody may be looking */
+    bool is_short;      /* set by a handler: its child is quick, although the operation `is_long` */
     bool is_audited;    /* the call has left its audit record, or needs none */
     /* Set by a handler whose result is only about families that the caller is responsible for, or
      * was asked about. The caller then gets their names, phones and addresses. */

@@ -314,7 +314,8 @@ static void start_queued(struct sw_calls *calls)
 
     for (struct sw_child *c = calls->children; c != NULL; c = next) {
         const struct sw_operation *op = c->call->op;
-        int *places = op->is_long ? &long_ones : op->asks_daemon ? &asking : &ordinary;
+        const bool is_long = op->is_long && !c->call->is_short;
+        int *places = is_long ? &long_ones : op->asks_daemon ? &asking : &ordinary;
 
         next = c->next;
         if (*places == 0)

@@ -97,6 +97,8 @@ struct sw_context {
     /* The day on which all subjects are being re-evaluated after an upgrade. It is UPGRADE_PENDING
      * until that can begin, and SW_DAY_NEVER when it is over or not needed. */
     sw_day upgrade_day;
+    bool is_forecast;       /* see state/forecast.h */
+    uint32_t forecast_area; /* only in a forecast: its area, or SW_NONE for the whole county */
 
     /* If true, rules are evaluated even for households that have none of the events that they read.
      * Rule tests and explanations need this. */

@@ -16,6 +16,7 @@
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "core/engine/pipeline_internal.h"
+#include "core/engine/state/forecast.h"
 #include <stdlib.h>
 
 /* Towards a tick's limit of work, evaluating one area counts as this many households. */
@@ -50,6 +51,30 @@ static const struct {
     [SW_TIMER_LADDER] = {sw_ladder_wanted, sw_ladder_fire},
 };
 
+/* Checks whether the forecast of one area leaves a timer out. Those are the timers of other areas'
+ * cases, of counts for the county's officers, and of digests, which choose among all overdue cases.
+ */
+static bool stands_still(const struct sw_engine *e, uint64_t timer)
+{
+    uint32_t index = (uint32_t)timer;
+
+    if (!sw_is_local_forecast(e))
+        return false;
+    switch (timer >> 32) {
+    case SW_TIMER_CASE:
+    case SW_TIMER_LADDER: break;
+    case SW_TIMER_REVIEWS: return true;
+    case SW_TIMER_PEOPLE: return index == PEOPLE_COUNT;
+    case SW_TIMER_NOTICE:
+        if (sw_notice_get(e, index)->waits == WAIT_OVERDUE)
+            return true;
+        index = sw_notice_get(e, index)->index;
+        break;
+    default: return false;
+    }
+    return index != SW_NONE && sw_stands_still(e, sw_case_at(e, index)->subject);
+}
+
 /* Returns the earliest timer that is still valid, or NULL. Timers that were moved or cancelled are
  * dropped from the front of the queue on the way. */
 static const struct sw_due *next_timer(struct sw_engine *e)
@@ -57,7 +82,8 @@ static const struct sw_due *next_timer(struct sw_engine *e)
     const struct sw_due *top;
 
     while ((top = sw_timer_at(e, 0)) != NULL &&
-           timers[top->who >> 32].wanted(e, (uint32_t)top->who) != top->when)
+           (timers[top->who >> 32].wanted(e, (uint32_t)top->who) != top->when ||
+            stands_still(e, top->who)))
         sw_timer_pop(e);
     return top;
 }

@@ -207,7 +207,7 @@ static int by_time(const void *a, const void *b)
     return sw_sort_key_compare(SW_SORT_KEY(x->at, x->ordinal), SW_SORT_KEY(y->at, y->ordinal));
 }
 
-struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end)
+struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end, uint32_t area)
 {
     const struct sw_engine *e = sw_call_engine(call);
     struct collector c = {call, e, .outlook.n_cases = sw_case_count(e), .compared_on = e->today};
@@ -215,7 +215,7 @@ struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end)
 
     remember_levels(&c, false, sw_household_count(e));
     remember_levels(&c, true, sw_area_count(e));
-    sw_service_forecast(call->api->service, end, observe, &c);
+    sw_service_forecast(call->api->service, end, area, observe, &c);
     all = c.outlook.rows.at;
     if (c.outlook.rows.n > 0)
         qsort(all, c.outlook.rows.n, sizeof(*all), by_time);

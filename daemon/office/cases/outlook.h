@@ -37,8 +37,9 @@ struct sw_outlook {
 };
 
 /* Runs the daemon's engine forward until `end`, so only a child process may call it, and before it
- * opens its result. The caller frees rows.at; everything else is in the call's arena. */
-struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end);
+ * opens its result. The caller frees rows.at; everything else is in the call's arena. `area` is as
+ * for sw_service_forecast(). */
+struct sw_outlook sw_outlook_until(struct sw_call *call, sw_time end, uint32_t area);
 /* Lets the first of the equal rows of a day stand for them all. An unanswered red alert would
  * otherwise fill the list with the same texts every half hour. */
 void sw_outlook_fold(struct sw_outlook *o, const struct sw_engine *e);

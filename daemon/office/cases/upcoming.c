@@ -191,22 +191,37 @@ static const struct sw_resource upcoming_resource = {
 
 /* ---- the operation ------------------------------------------------------------------------ */
 
+/* Returns the area that alone lives on, or SW_NONE for the whole county. */
+static uint32_t living_area(struct sw_call *call)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t index = sw_case_find(e, sw_arg_number(call, "case", 0));
+
+    return index == SW_NONE || !sw_arg_flag(call, "nearby")
+               ? SW_NONE
+               : sw_place_of(e, sw_case_at(e, index)->subject);
+}
+
 static enum sw_status list_in_child(struct sw_call *call)
 {
     const struct sw_engine *e = sw_call_engine(call);
+    const uint32_t area = living_area(call);
     const int32_t days = (int32_t)sw_arg_number(call, "days", DAYS_USUAL);
     struct view v = {.today = sw_local_day(e, sw_service_now(call->api->service)),
                      .has_message_texts = call->caller == SW_CALLER_LOCAL};
     const size_t waiting = sw_outbox_count_until(call->api->outbox, SW_TIME_NEVER);
     enum sw_status status;
 
-    v.outlook = sw_outlook_until(call, sw_local_midnight(e, v.today + days + 1));
+    v.outlook = sw_outlook_until(call, sw_local_midnight(e, v.today + days + 1), area);
     if (!sw_arg_flag(call, "repeats"))
         sw_outlook_fold(&v.outlook, e);
     status = sw_call_list_from(call, &v);
     SW_PUT_FIELDS(sw_call_result(call), TOTALS);
     sw_call_note(call, _("This supposes that no data comes in, that nobody answers, and that every "
                          "text is delivered."));
+    if (area != SW_NONE)
+        sw_call_note(call, _("Other villages stand still. Supervisors' digests are not listed, and "
+                             "texts to people who work there too may leave at other times."));
     if (waiting > 0)
         sw_call_note(call,
                      _("Messages that wait in the outbox are not listed (%zu now). While a gateway "
@@ -225,6 +240,8 @@ static enum sw_status upcoming(struct sw_call *call)
     if (sw_arg_number(call, "days", 0) > DAYS_MAX)
         return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("days must be from 0 to %d"),
                             DAYS_MAX);
+    if (number.n == 0 && sw_arg_flag(call, "nearby"))
+        return sw_call_fail(call, SW_STATUS_BAD_ARGUMENTS, _("give --nearby only with --case"));
     if (number.n > 0 && (sw_case_find(e, sw_arg_number(call, "case", 0)) == SW_NONE ||
                          !sw_call_may(call, call->op->permission, "case", number)))
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
@@ -237,6 +254,7 @@ static enum sw_status upcoming(struct sw_call *call)
     /* The operation's own record names only the list. A local caller's names the case. */
     if (number.n > 0 && call->caller != SW_CALLER_LOCAL)
         sw_audit_view(call, sw_call_subject(call, "case", number));
+    call->is_short = living_area(call) != SW_NONE;
     return sw_call_in_child(call, list_in_child);
 }
 
@@ -247,11 +265,12 @@ const struct sw_operation sw_upcoming_operations[] = {
         .summary = N_("List the texts, deadlines, escalations and levels of the coming days"),
         .details = N_("A copy of the running county lives through those days without input. "
                       "Nothing is stored or sent."),
-        .args =
-            SW_ARGS({"days", "N", N_("look this many days beyond today, up to 31; 7 by default"),
-                     .type = SW_ARG_NUMBER},
-                    {"repeats", NULL, N_("give each repeat within a day its own row"),
-                     .type = SW_ARG_FLAG}),
+        .args = SW_ARGS(
+            {"days", "N", N_("look this many days beyond today, up to 31; 7 by default"),
+             .type = SW_ARG_NUMBER},
+            {"repeats", NULL, N_("give each repeat within a day its own row"), .type = SW_ARG_FLAG},
+            {"nearby", NULL, N_("with --case: let only its village live on, which is quick"),
+             .type = SW_ARG_FLAG}),
         .example = "--days 7 --case 100",
         .is_long = true,
         .permission = SW_PERMISSION_WORKBENCH,

@@ -3,6 +3,7 @@
  * The service's own clock does the work, at the instants that the engine asks for, so no deadline
  * is computed a second time. Only the gateways are played here: without their reports, the engine
  * would take every text for lost. */
+#include "core/engine/state/forecast.h"
 #include "core/engine/notify/tracking/tracking.h"
 #include "service/loop/rehearsal.h"
 #include "service_internal.h"
@@ -52,7 +53,7 @@ static int64_t deliver_new(struct sw_service *p, int64_t last)
     return last;
 }
 
-void sw_service_forecast(struct sw_service *p, sw_time end,
+void sw_service_forecast(struct sw_service *p, sw_time end, uint32_t area,
                          void (*observe)(void *ctx, const struct sw_effects *fx), void *ctx)
 {
     uint32_t n;
@@ -62,8 +63,11 @@ void sw_service_forecast(struct sw_service *p, sw_time end,
 
     p->observe = observe;
     p->observer = ctx;
+    sw_forecast_begin(p->engine, area);
     sw_service_rehearse(p);
     p->now = sw_service_now(p);
+    if (area != SW_NONE)
+        sw_unconfirmed_leave_out(p->engine);
     deliver_earlier(p, last);
     last = deliver_new(p, last);
     while ((next = sw_engine_next(p->engine)) < end) {

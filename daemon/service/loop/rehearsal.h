@@ -11,8 +11,9 @@
 void sw_service_rehearse(struct sw_service *p);
 /* Does the same, and then lets the time before `end` pass without input. Every text is delivered at
  * once, and no call is picked up. Passes the effects to `observe` after each tick, when the engine
- * is in the state that they describe. There must be no backfill. */
-void sw_service_forecast(struct sw_service *p, sw_time end,
+ * is in the state that they describe. There must be no backfill. Unless `area` is SW_NONE, the
+ * rest of the county stands still. */
+void sw_service_forecast(struct sw_service *p, sw_time end, uint32_t area,
                          void (*observe)(void *ctx, const struct sw_effects *fx), void *ctx);
 /* Creates such a service around an engine that was loaded up to the log's `position`, and whose
  * time then stands still. `rules` are activated before the first input. Takes over both. */

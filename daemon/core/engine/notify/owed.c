@@ -13,6 +13,7 @@
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
+#include "core/engine/state/forecast.h"
 #include <stdlib.h>
 
 /* Cases that were answered during a backfill have had no message, and their clocks wait for one. A
@@ -138,7 +139,7 @@ static void queue_owed(struct sw_engine *e)
         const uint32_t index = sw_open_index(e, i);
         const struct sw_case *c = sw_case_at(e, index);
 
-        if (sw_is_held(e, index))
+        if (sw_stands_still(e, c->subject) || sw_is_held(e, index))
             continue;
         /* Skip a case that has had no alert yet. Also skip all cases until the backfill has ended,
          * because ending it queues their first alerts. */

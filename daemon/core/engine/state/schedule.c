@@ -3,7 +3,9 @@
  *
  * Entries are never removed from the middle of a queue. The subject, or the module that owns a
  * timer, stores the day or instant itself, and an entry that no longer matches it is skipped. */
+#include "core/engine/state/forecast.h"
 #include "core/engine/state/saving/persist.h"
+#include "core/model/register/members.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 
@@ -77,6 +79,23 @@ void sw_all_due(struct sw_engine *e)
         sw_set_due(e, s, e->today);
 }
 
+static void queue_again(struct sw_engine *e, uint32_t subject)
+{
+    const sw_day day = sw_subject_of(e, subject)->queued;
+
+    if (day != SW_DAY_NEVER)
+        sw_heap_push(&e->schedule->due, day, subject);
+}
+
+void sw_keep_due_in(struct sw_engine *e, uint32_t area)
+{
+    e->schedule->due.n = 0;
+    for (uint32_t h = SW_NONE; (h = sw_area_next_any(&e->registry, area, h)) != SW_NONE;)
+        queue_again(e, h);
+    for (uint32_t a = 0; a < sw_area_count(e); a++)
+        queue_again(e, AREA_BIT | a);
+}
+
 uint32_t sw_take_due(struct sw_engine *e)
 {
     const struct sw_due *top;
@@ -88,8 +107,8 @@ uint32_t sw_take_due(struct sw_engine *e)
         sw_day due = st->due;
 
         sw_heap_pop(&e->schedule->due);
-        if (st->queued != queued)
-            /* Skip an obsolete entry: the subject has since been queued for another day. */
+        /* An entry is obsolete if its subject has since been queued for another day. */
+        if (sw_stands_still(e, subject) || st->queued != queued)
             continue;
         if (sw_is_area(subject))
             sw_subject_mark_dirty(e, subject);

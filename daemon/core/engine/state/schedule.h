@@ -42,6 +42,8 @@ void sw_schedule_walk(struct sw_walk *w, struct sw_schedule *s);
 /* Removes and returns the next subject that is due today or earlier, or SW_NONE if there is none.
  */
 uint32_t sw_take_due(struct sw_engine *e);
+/* Drops the households outside `area` from the queue of subjects. This is only for a forecast. */
+void sw_keep_due_in(struct sw_engine *e, uint32_t area);
 /* Cancels the scheduled evaluation of every subject. */
 void sw_nothing_due(struct sw_engine *e);
 /* Returns the i-th entry of the timer queue, or NULL past the end. Entry 0 is the earliest; the

@@ -17,6 +17,7 @@ const VARIANTS = ({ household, number, month, phone }) => [
   `income/list?area=${VILLAGE}`, 'income/list?due=true', 'benefit/list?totals=true', 'benefit/list?referral=overdue',
   `case/list?month=${month}`, 'case/list?sort=due', 'case/list?sort=rank', 'case/list?search=张德福', 'case/list?stage=closed',
   'household/list?search=张德福', 'task/list?visits=true', `message/list?case=${number}`, `message/list?to=${phone}`,
+  'message/list?to=王建国', `upcoming?case=${number}&nearby=true&days=14`,
   `audit/list?subject=${household}`, 'staff/list?text=王建国',
 ];
 

@@ -62,6 +62,13 @@ like "$(tr -d ' \n' <"$work/table")" "$(week '[.items[] | select(.kind.name == "
 rows() { shouwang upcoming --repeats --limit 1000 --format json "$@" | jq -c .items; }
 is "$(rows --case 102)" "$(jq -c '[.items[] | select(.case_numbers | index(102))]' "$work/week")" "one case has its part of the week"
 is "$(rows --cadre 赵队长)" "$(jq -c '[.items[] | select(.cadre.id == "C2")]' "$work/week")" "and so has one person"
+in_village='[.[] | select(.kind.name != "text" or .cadre.id == "C1" or .cadre.id == "C2")]'
+for number in 102 103 104; do
+    is "$(rows --case $number --nearby | jq -c "$in_village")" "$(rows --case $number | jq -c "$in_village")" \
+        "its village alone gives the same steps of case $number, and the same texts to its cadre and team"
+done
+like "$(shouwang upcoming --case 102 --nearby 2>&1)" "Other villages stand still" "and says what it leaves out"
+like "$(shouwang upcoming --nearby 2>&1)" "only with --case" "that needs a case"
 cursor=$(shouwang upcoming --repeats --limit 5 --format json | jq -r .next_cursor)
 is "$(rows --cursor "$cursor")" "$(jq -c '.items[5:]' "$work/week")" "a cursor continues the list"
 like "$(shouwang upcoming --case 999 2>&1)" "does not exist" "an unknown case is an error"

@@ -7,6 +7,7 @@
  * who have left get no message. Assignments and absences begin and end on whole days, so each new
  * day is checked for them. */
 #include "core/engine/cases/cases_internal.h"
+#include "core/engine/state/forecast.h"
 
 #define HANDOVER_DELAY (10 * 60 * SW_SECOND)
 
@@ -168,7 +169,7 @@ static void reassign_one(struct sw_engine *e, uint32_t index)
 {
     const uint32_t former = index == SW_NONE ? SW_NONE : e->cases->at[index].owner;
 
-    if (index == SW_NONE)
+    if (index == SW_NONE || sw_stands_still(e, sw_case_at(e, index)->subject))
         return;
     /* The owner may be the same, and yet the team have a new leader. */
     if (sw_case_is_unanswered(e, sw_case_at(e, index)))

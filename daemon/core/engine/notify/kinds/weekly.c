@@ -7,6 +7,7 @@
 #include "core/engine/cases/visits.h"
 #include "core/engine/income_list/visit_list.h"
 #include "core/engine/notify/notify_internal.h"
+#include "core/engine/state/forecast.h"
 #include "core/engine/state/frame/income.h"
 #include <stdlib.h>
 
@@ -257,6 +258,8 @@ static bool causes_text(const struct sw_engine *e, const struct job *j)
 /* Notifies all who have a job in the area. Returns false if some are left for the next part. */
 static bool notify_area(struct part *p, uint32_t area)
 {
+    if (sw_stands_still(p->e, AREA_BIT | area))
+        return true;
     find_visits(p, area);
     for (uint32_t i = 0; i < p->visits.all.n; i++) {
         const struct job j = p->visits.all.at[i];

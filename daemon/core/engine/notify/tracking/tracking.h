@@ -73,6 +73,8 @@ uint32_t sw_n_unconfirmed(const struct sw_engine *e);
 /* Returns entry `i` of the table of messages that are not known to have arrived, which is in
  * ascending order of message id. */
 const struct sw_unconfirmed *sw_unconfirmed_get(const struct sw_engine *e, uint32_t i);
+/* In the forecast of one area, stops following the messages that are about none of its cases. */
+void sw_unconfirmed_leave_out(struct sw_engine *e);
 /* Returns the table of interned strings that holds the kinds and gateway names of the messages not
  * known to have arrived (struct sw_unconfirmed). */
 const struct sw_intern *sw_message_names(const struct sw_engine *e);

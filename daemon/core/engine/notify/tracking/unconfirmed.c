@@ -9,6 +9,7 @@
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/tracking_internal.h"
 #include "core/engine/review.h"
+#include "core/engine/state/forecast.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
 #include <string.h>
@@ -298,6 +299,27 @@ void sw_unconfirmed_pass_day(struct sw_engine *e, sw_day oldest)
     for (uint32_t i = 0; i < n; i++) {
         if (is_over(e, &at[i], oldest))
             sw_unconfirmed_set(e, &at[i], COURSE_FINISHED, SW_TIME_NEVER);
+    }
+}
+
+static bool is_about_live_case(const struct sw_engine *e, int64_t id)
+{
+    const struct sw_sent *s;
+
+    for (uint32_t i = 0; (s = sw_sent_at(e, id, i)) != NULL; i++) {
+        if (s->index != SW_NONE && !sw_stands_still(e, sw_case_at(e, s->index)->subject))
+            return true;
+    }
+    return false;
+}
+
+void sw_unconfirmed_leave_out(struct sw_engine *e)
+{
+    for (uint32_t i = 0; i < e->notify->unconfirmed.n; i++) {
+        struct sw_unconfirmed *u = &e->notify->unconfirmed.at[i];
+
+        if (u->course != COURSE_FINISHED && !is_about_live_case(e, u->id))
+            sw_unconfirmed_set(e, u, COURSE_FINISHED, SW_TIME_NEVER);
     }
 }
 

@@ -42,7 +42,7 @@ void sw_dirty_free(struct sw_dirty *d)
 
 bool sw_is_persisting(const struct sw_engine *e)
 {
-    return e->ctx.fx != NULL && !e->ctx.replaying;
+    return e->ctx.fx != NULL && !e->ctx.replaying && !e->ctx.is_forecast;
 }
 
 void sw_subject_mark_dirty(struct sw_engine *e, uint32_t subject)

@@ -215,7 +215,7 @@ void sw_dirty_flush(struct sw_engine *e,
 bool sw_county_row_changed(struct sw_engine *e, const struct sw_county_row *row);
 
 /* Checks whether changes are being saved to the database. That is so while a new input is applied,
- * and not while the log is replayed. */
+ * and neither while the log is replayed nor in a forecast. */
 bool sw_is_persisting(const struct sw_engine *e);
 /* Marks a subject to be saved when the input ends. Call it before changing the subject's level,
  * hits or other saved members, because it takes the copy that the changes are compared with. */

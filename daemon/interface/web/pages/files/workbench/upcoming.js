@@ -27,14 +27,14 @@ const entry = u => html`
 `;
 
 /**
- * Each answer costs the server a run of the whole county, so it is renewed only with the case.
+ * Each answer costs the server a run of the case's village, so it is renewed only with the case.
  * @param {{c: Result<'case/show'>}} props
  */
 export function Upcoming({ c }) {
   const key = JSON.stringify([c.state.name, c.due, c.timeline.slice(-1), c.timeline.length]);
   const outlook = useData(
     'upcoming',
-    { case: c.case, days: DAYS, limit: SHOWN },
+    { case: c.case, nearby: true, days: DAYS, limit: SHOWN },
     { live: false, key, headers: { 'X-Background': '1' } }
   );
   return html`
