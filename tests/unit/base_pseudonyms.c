@@ -439,6 +439,60 @@ static void test_disarming(struct tap_random *r)
     sw_buf_free(&out);
 }
 
+static void list_value(void *values, struct sw_str token, struct sw_str value)
+{
+    (void)token;
+    sw_buf_printf(values, "%.*s;", SW_STR_ARG(value));
+}
+
+/* Lists the numbers that are replaced in a JSON string of these characters. Bit i of `wide` writes
+ * character i as a full-width digit, if it is a digit. */
+static void list_numbers(struct sw_str characters, uint64_t wide, struct sw_buf *values)
+{
+    const struct sw_pseudonymiser v = {.today = today(), .ctx = values, .replaced = list_value};
+    struct sw_buf text = {0}, out = {0};
+
+    sw_buf_cstr(&text, "{\"name_of\":\"");
+    for (size_t i = 0; i < characters.n; i++) {
+        const char c = characters.p[i];
+
+        if (c >= '0' && c <= '9' && (wide >> i & 1) != 0)
+            sw_buf_printf(&text, "\xef\xbc%c", 0x90 + c - '0');
+        else
+            sw_buf_char(&text, c);
+    }
+    sw_buf_cstr(&text, "\"}");
+    sw_buf_clear(values);
+    sw_pseudonymise(&v, sw_buf_view(&text), &out);
+    sw_buf_free(&text);
+    sw_buf_free(&out);
+}
+
+/* The scanner skips short runs of ASCII digits, but looks at every full-width one. */
+static void test_spellings_of_digits(struct tap_random *r)
+{
+    static const char *const pieces[] = {"138", "0013", "8000", "86", "7",
+                                         " ",   "-",    "a",    "X",  "6109991970"};
+    struct sw_buf text = {0}, wide = {0}, other = {0};
+    int wrong = 0, found = 0;
+
+    for (int round = 0; round < 20000; round++) {
+        sw_buf_clear(&text);
+        while (text.n < 28)
+            sw_buf_cstr(&text, tap_below(r, 40) == 0 ? "138 0013-8000"
+                                                     : pieces[tap_below(r, SW_COUNTOF(pieces))]);
+        list_numbers(sw_buf_view(&text), UINT64_MAX, &wide);
+        list_numbers(sw_buf_view(&text), round % 2 == 0 ? 0 : tap_below(r, UINT32_MAX), &other);
+        wrong += !sw_str_eq(sw_buf_view(&wide), sw_buf_view(&other));
+        found += wide.n > 0;
+    }
+    is_int_named(wrong, 0, "the same numbers are found in ASCII, full-width and mixed digits");
+    ok_named(found > 1000, "and many texts have one");
+    sw_buf_free(&text);
+    sw_buf_free(&wide);
+    sw_buf_free(&other);
+}
+
 int main(void)
 {
     struct tap_random r = tap_seed();
@@ -446,6 +500,7 @@ int main(void)
     test_numbers();
     test_mistypes(&r);
     test_texts();
+    test_spellings_of_digits(&r);
     test_tokens();
     test_names();
     test_anything(&r);

@@ -3,6 +3,7 @@
 #include "base/crypto/crypt.h"
 #include "base/share.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include <math.h>
 #include <shouwang/base/buf.h>
@@ -37,7 +38,12 @@ static void test_strings(void)
 /* Puts a word at every offset of texts of every length, whole or cut off, among near misses. */
 static void test_search_agrees_with_memmem(void)
 {
-    static const char *const words[] = {"", "w", "word", "w雨d", "a word longer than one block"};
+    static const char *const words[] = {"",
+                                        "w",
+                                        "word",
+                                        "w雨d",
+                                        "a word longer than one block",
+                                        "a phrase that is longer than two blocks"};
     int wrong = 0;
 
     for (const char *const *word = words; word < words + SW_COUNTOF(words); word++) {
@@ -48,6 +54,8 @@ static void test_search_agrees_with_memmem(void)
                 for (size_t i = 0; i < n; i++)
                     text[i] = i < n / 2 ? "wxxd"[i % 4] : ' ';
                 memcpy(text + at, *word, strlen(*word) < n - at ? strlen(*word) : n - at);
+                wrong += **word != '\0' && sw_text_find((struct sw_str){text, n}, sw_str(*word)) !=
+                                               memmem(text, n, *word, strlen(*word));
                 wrong += sw_str_has((struct sw_str){text, n}, *word) !=
                          (memmem(text, n, *word, strlen(*word)) != NULL);
                 free(text);

@@ -1,6 +1,7 @@
 /* Amounts, counts and phones as people type them, and the spellings that must stay unread. */
 #include "base/text/typed.h"
 #include "../lib/tap.h"
+#include "base/text/cell.h"
 #include "base/text/number.h"
 
 enum { UNREAD = -1 };
@@ -89,10 +90,36 @@ static void test_phones(void)
         ok_named(!sw_typed_phone(sw_str(unread[i]), phone), unread[i]);
 }
 
+/* Cells as programs write them are read by shortcuts. A leading blank takes the ordinary way. */
+static void test_plain_cells(void)
+{
+    static const char *const cells[] = {
+        "0",          "7",          "a",          "'1",         "=\"1\"",    "张三",
+        "张\u3000",   "张\u00a0",   "a\u200b",    "\ufeff张",   "张 ",       "\xe5\xbc",
+        "1982-02-15", "2024-02-29", "2023-02-29", "1899-12-31", "2099-12-31"};
+
+    for (size_t i = 0; i < SW_COUNTOF(cells); i++) {
+        char text[40], count[SW_CELL_NUMBER_SIZE], slow_count[SW_CELL_NUMBER_SIZE];
+        const struct sw_str cell = sw_str(cells[i]);
+        const struct sw_str slow = {text, (size_t)snprintf(text, sizeof(text), " %s", cells[i])};
+        sw_day day = 0, slow_day = 0;
+        sw_time time = 0, slow_time = 0;
+
+        ok_named(sw_str_eq(sw_cell_clean(cell), sw_cell_clean(slow)) &&
+                     sw_str_eq(sw_typed_count(cell, SW_STR("人口"), count),
+                               sw_typed_count(slow, SW_STR("人口"), slow_count)) &&
+                     sw_cell_date(cell, NULL, &day, &time) ==
+                         sw_cell_date(slow, NULL, &slow_day, &slow_time) &&
+                     day == slow_day && time == slow_time,
+                 cells[i]);
+    }
+}
+
 int main(void)
 {
     test_amounts();
     test_counts();
     test_phones();
+    test_plain_cells();
     return done_testing();
 }

@@ -67,7 +67,7 @@ struct run {
 
 /* Returns the value of the ASCII, full-width or JSON-escaped digit at offset `at`, and stores its
  * size in bytes in *length. Returns -1 if there is no digit. */
-static int digit_at(struct sw_str s, size_t at, size_t *length)
+static inline int digit_at(struct sw_str s, size_t at, size_t *length)
 {
     const unsigned char *p = (const unsigned char *)s.p + at;
     size_t left = s.n - at;
@@ -155,8 +155,10 @@ static void put_hint(enum sw_personal kind, struct sw_str value, struct sw_buf *
     struct sw_buf normalised = {0};
     struct sw_str first;
 
-    if (kind == SW_PERSONAL_PHONE || kind == SW_PERSONAL_NUMBER)
-        sw_buf_printf(out, "~%.*s", SW_STR_ARG(sw_utf8_suffix(value, 4)));
+    if (kind == SW_PERSONAL_PHONE || kind == SW_PERSONAL_NUMBER) {
+        sw_buf_char(out, '~');
+        sw_buf_str(out, sw_utf8_suffix(value, 4));
+    }
     if (kind != SW_PERSONAL_NAME && kind != SW_PERSONAL_STAFF)
         return;
     /* Normalising leaves the common Chinese characters, U+5000 to U+9FFF, as they are. */
@@ -184,7 +186,7 @@ static struct sw_str put_number(struct sw_hash_key key, sw_day today, struct sw_
     sw_buf_cstr(out, fault_words[fault]);
     put_hash(key, "idno", value, out);
     if (fault == SW_IDNO_GOOD)
-        sw_buf_printf(out, "~%s", number + 14);
+        put_hint(SW_PERSONAL_NUMBER, value, out);
     return value;
 }
 
@@ -547,6 +549,30 @@ static bool is_plain(unsigned char c)
     return !other[c];
 }
 
+/* Moves the scanner to the next byte in a string that needs a closer look. It passes plain bytes,
+ * and runs of ASCII digits that are too short for any number and that nothing may continue. */
+static void skip_in_string(struct scan *s)
+{
+    const char *p = s->in.p;
+    size_t digits = 0;
+    size_t at = s->at;
+
+    for (; at < s->in.n && digits < PHONE; at++) {
+        const char c = p[at];
+
+        if (c >= '0' && c <= '9') {
+            digits++;
+            continue;
+        }
+        if (c == '"' || c == '\\' || c == '\xef' || (digits == 3 && (c == ' ' || c == '-'))) {
+            digits = c == '"' ? 0 : digits;
+            break;
+        }
+        digits = 0;
+    }
+    s->at = at - digits;
+}
+
 /* ---- fast check for texts with nothing to replace ----------------------------------------- */
 
 /* Checks whether a byte can occur in a phone or identity number written in ASCII. */
@@ -642,6 +668,8 @@ bool sw_pseudonymise(const struct sw_pseudonymiser *v, struct sw_str text, struc
             take_digits(&s);
         else
             take_other(&s);
+        if (s.in_string && !sw_str_is(s.key, "idno"))
+            skip_in_string(&s);
     }
     if (s.copied == 0)
         return false;

@@ -10,23 +10,52 @@ enum { SCRATCH_SIZE = 96 };
 
 /* ---- characters --------------------------------------------------------------------------- */
 
+static bool is_graphic(char c)
+{
+    return c > ' ' && c <= '~';
+}
+
 /* Returns the length of the blank character with which a text begins, or 0. */
 static size_t blank_length(struct sw_str s)
 {
     size_t n = 0;
 
-    if (s.n == 0 || (s.p[0] > ' ' && s.p[0] <= '~'))
+    if (s.n == 0 || is_graphic(s.p[0]))
         return 0;
     return sw_utf8_is_blank(sw_utf8_next(s, &n)) ? n : 0;
+}
+
+/* Checks whether a byte is the first of a common Chinese character, U+4000 to U+9FFF. */
+static bool leads_chinese(char c)
+{
+    return (unsigned char)c >= 0xe4 && (unsigned char)c <= 0xe9;
+}
+
+static bool continues(char c)
+{
+    return ((unsigned char)c & 0xc0) == 0x80;
+}
+
+/* Checks quickly whether a cell has no blank at either end. It may err towards false. */
+static inline bool is_trimmed(struct sw_str cell)
+{
+    if (cell.n == 0)
+        return true;
+    return (is_graphic(cell.p[0]) || leads_chinese(cell.p[0])) &&
+           (is_graphic(cell.p[cell.n - 1]) ||
+            (cell.n >= 3 && leads_chinese(cell.p[cell.n - 3]) && continues(cell.p[cell.n - 2]) &&
+             continues(cell.p[cell.n - 1])));
 }
 
 struct sw_str sw_cell_trim(struct sw_str cell)
 {
     size_t n;
 
+    if (is_trimmed(cell))
+        return cell;
     while ((n = blank_length(cell)) > 0)
         cell = sw_str_sub(cell, n, cell.n);
-    while (cell.n > 0 && (cell.p[cell.n - 1] <= ' ' || cell.p[cell.n - 1] > '~')) {
+    while (cell.n > 0 && !is_graphic(cell.p[cell.n - 1])) {
         const struct sw_str last = sw_utf8_suffix(cell, 1);
 
         if (blank_length(last) != last.n)
@@ -38,7 +67,10 @@ struct sw_str sw_cell_trim(struct sw_str cell)
 
 struct sw_str sw_cell_clean(struct sw_str cell)
 {
-    cell = sw_cell_trim(cell);
+    if (!is_trimmed(cell))
+        cell = sw_cell_trim(cell);
+    if (cell.n == 0 || (cell.p[0] != '=' && cell.p[0] != '\''))
+        return cell;
     if (cell.n >= 3 && sw_str_starts(cell, SW_STR("=\"")) && cell.p[cell.n - 1] == '"')
         cell = sw_str_sub(cell, 2, cell.n - 3);
     if (cell.n > 1 && cell.p[0] == '\'')
@@ -455,10 +487,15 @@ bool sw_cell_date(struct sw_str cell, const struct sw_zone *zone, sw_day *day, s
     struct sw_str s;
     sw_time at;
 
-    /* A shortcut for the output of programs. */
+    /* Two shortcuts for the output of programs. */
+    if ((sw_str_starts(cell, SW_STR("19")) || sw_str_starts(cell, SW_STR("20"))) &&
+        sw_date_parse(cell, day)) {
+        *of_day = 0;
+        return true;
+    }
     if (sw_str_starts(cell, SW_STR("20")) && sw_rfc3339_parse(cell, &at))
         return split_instant(at / SW_SECOND * SW_SECOND, zone, day, of_day);
-    if (cell.n > SCRATCH_SIZE - 8)
+    if (cell.n == 0 || cell.n > SCRATCH_SIZE - 8)
         return false;
     s = normalise(cell, scratch);
     if (read_serial_date(s, day, of_day) || read_unix(s, zone, day, of_day))

@@ -15,5 +15,7 @@ bool sw_str_lists(struct sw_str list, char sep, struct sw_str item);
 bool sw_str_take_int(struct sw_str *rest, char sep, int64_t *out);
 /* Returns the number of consecutive ASCII digits at offset `at`. */
 size_t sw_digits_at(struct sw_str s, size_t at);
+/* Returns the first occurrence of `part` in `text`, or NULL if there is none or `part` is empty. */
+const char *sw_text_find(struct sw_str text, struct sw_str part);
 
 #endif

@@ -1,4 +1,5 @@
 /* str.c - operations on borrowed strings (struct sw_str). */
+#include "base/text/scan.h"
 #include <shouwang/base/mem.h>
 #include <shouwang/base/str.h>
 #include <stdckdint.h>
@@ -41,22 +42,45 @@ static bool may_start_in_block(const char *p, struct sw_str text)
     return (equal[0] | equal[1]) != 0;
 }
 
-/* Every event is searched for several short words that it rarely has. Ruling them out block by
- * block is faster than memmem(), which builds a table for each call. */
-bool sw_text_has(struct sw_str text, struct sw_str part)
+/* Returns the first of the `n` bytes from `p` on at which `part` starts, or NULL. */
+static const char *find_among(const char *p, size_t n, struct sw_str part)
 {
-    const size_t reach = sizeof(block) + part.n - 1; /* the bytes that one block's test reads */
-    size_t at = 0;
+    for (const char *end = p + n; p < end; p++) {
+        if (*p == part.p[0] && p[part.n - 1] == part.p[part.n - 1] &&
+            memcmp(p, part.p, part.n) == 0)
+            return p;
+    }
+    return NULL;
+}
+
+/* Every event and cell is searched for several short words that it rarely has. Ruling them out
+ * block by block is faster than memmem(), which builds a table for each call. */
+const char *sw_text_find(struct sw_str text, struct sw_str part)
+{
+    enum { WORD_MAX = 32 }; /* a longer part is left to memmem(), whose time is linear */
+    const char *found = NULL;
+    size_t starts;
 
     if (part.n == 0 || part.n > text.n)
-        return false;
-    if (text.n >= reach) {
-        while (at < text.n - reach && !may_start_in_block(text.p + at, part))
-            at += sizeof(block);
-        if (at >= text.n - reach && !may_start_in_block(text.p + text.n - reach, part))
-            return false;
+        return NULL;
+    if (part.n > WORD_MAX)
+        return memmem(text.p, text.n, part.p, part.n);
+    starts = text.n - part.n + 1;
+    if (starts < sizeof(block))
+        return find_among(text.p, starts, part);
+    for (size_t next = 0; next < starts && found == NULL; next += sizeof(block)) {
+        /* The last block may overlap the one before it. */
+        const char *p = text.p + (next + sizeof(block) <= starts ? next : starts - sizeof(block));
+
+        if (may_start_in_block(p, part))
+            found = find_among(p, sizeof(block), part);
     }
-    return memmem(text.p + at, text.n - at, part.p, part.n) != NULL;
+    return found;
+}
+
+bool sw_text_has(struct sw_str text, struct sw_str part)
+{
+    return sw_text_find(text, part) != NULL;
 }
 
 bool sw_str_drop_front(struct sw_str *s, const char *prefix)

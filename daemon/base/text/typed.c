@@ -192,9 +192,16 @@ struct sw_str sw_typed_count(struct sw_str cell, struct sw_str meaning,
                              char out[SW_CELL_NUMBER_SIZE])
 {
     char buffer[CELL_BYTES];
-    struct sw_str s = bare(cell, meaning, buffer);
-    int64_t n = sum_of_parts(s);
+    struct sw_str s;
+    int64_t n;
 
+    if (cell.n == 1 && sw_digits_at(cell, 0) == 1) { /* as nearly every count is */
+        out[0] = cell.p[0];
+        out[1] = '\0';
+        return (struct sw_str){out, 1};
+    }
+    s = bare(cell, meaning, buffer);
+    n = sum_of_parts(s);
     if (n >= 0)
         return put_whole(n, out);
     take_front(&s, WORDS("共", "全家", "一家"));

@@ -7,7 +7,9 @@
 /* Checks whether `word` is one of `words`, which end with NULL. */
 static inline bool sw_word_is_among(struct sw_str word, const char *const *words)
 {
-    while (*words != NULL && !sw_str_is(word, *words))
+    const char first = word.n > 0 ? word.p[0] : '\0';
+
+    while (*words != NULL && (**words != first || !sw_str_is(word, *words)))
         words++;
     return *words != NULL;
 }

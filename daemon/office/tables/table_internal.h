@@ -167,6 +167,8 @@ struct table_sheet {
      * the number of columns up to the last one with a title. */
     struct sw_str *title;
     size_t width;
+    /* In a register table, what each of those titles stands for; NULL until the first row. */
+    struct table_own_column *own;
     /* position in the sheet of each layout column, or SIZE_MAX if it is missing */
     size_t cell[SW_LAYOUT_COLUMNS];
     /* for each layout column, the power of ten that converts this sheet's unit to the schema's: 4

@@ -6,6 +6,7 @@
 #include "base/text/cell.h"
 #include "base/text/i18n.h"
 #include "base/text/number.h"
+#include "base/text/scan.h"
 #include "base/text/word_list.h"
 #include "core/model/event_internal.h"
 #include "core/model/events/event_order.h"
@@ -303,6 +304,8 @@ bool sw_is_unknown_word(struct sw_str text)
 
 bool sw_is_masked(struct sw_str text)
 {
+    if (sw_digits_at(text, 0) == text.n)
+        return false;
     return sw_str_has(text, "*") || sw_str_has(text, "＊") || sw_str_has(text, "××") ||
            sw_str_has(text, "xx") || sw_str_has(text, "XX") || sw_str_ends(text, SW_STR("×")) ||
            sw_str_ends(text, SW_STR("某"));

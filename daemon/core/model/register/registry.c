@@ -71,7 +71,8 @@ void sw_event_keyed_id(const struct sw_registry *r, struct sw_str source, uint64
     char letters[SW_MATCH_SIZE];
 
     sw_match_id_format(key ^ mask_of(r, source), letters);
-    sw_buf_printf(out, KEYED_ID "%s", letters);
+    sw_buf_cstr(out, KEYED_ID);
+    sw_buf_cstr(out, letters);
 }
 
 uint64_t sw_event_key(const struct sw_registry *r, struct sw_str source, struct sw_str id)

@@ -99,6 +99,22 @@ static const struct sw_field *field_of(const struct sw_schema *schema, int kind,
     return NULL;
 }
 
+struct table_own_column {
+    const struct sw_field *field; /* NULL if there is none, or if that depends on the row's type */
+    bool is_attribute;
+};
+
+static void look_up_columns(struct table_sheet *t)
+{
+    t->own = SW_ARENA_ARRAY(&t->head_arena, struct table_own_column, t->top[0].n + 1);
+    for (size_t i = 0; i < t->top[0].n; i++) {
+        const struct sw_str name = t->top[0].field[i];
+
+        t->own[i].field = field_of(t->file->request.schema, t->kind, SW_STR(""), name);
+        t->own[i].is_attribute = is_attribute(t->kind, name);
+    }
+}
+
 const char *table_register_lacks(const struct table_sheet *t, int kind)
 {
     const char *first = kinds[kind].id != NULL ? kinds[kind].id : "type";
@@ -163,8 +179,8 @@ void table_note_inferred(struct table_sheet *t, struct sw_str field, bool only_f
  * places and staff is needed, because those decide who is alerted. */
 static bool is_detail(const struct table_sheet *t, const struct sw_field *f, size_t i)
 {
-    return (table_has_residents(t) || t->kind == SW_REGISTER_EVENTS) &&
-           !is_attribute(t->kind, t->top[0].field[i]) && (f == NULL || !sw_field_is_essential(f));
+    return (table_has_residents(t) || t->kind == SW_REGISTER_EVENTS) && !t->own[i].is_attribute &&
+           (f == NULL || !sw_field_is_essential(f));
 }
 
 /* Writes cell `i` as a member of the event's data. Dates, booleans and numbers may have the forms
@@ -237,6 +253,20 @@ static void row_id(struct table_sheet *t, struct sw_str day, char id[TABLE_ID_SI
     sw_buf_free(&text);
 }
 
+/* Returns two texts with a character between them. */
+static struct sw_str joined(struct sw_arena *arena, const char *left, char between,
+                            struct sw_str right)
+{
+    const size_t n = strlen(left) + 1 + right.n;
+    char *text = sw_arena_alloc(arena, n);
+    char *at = stpcpy(text, left);
+
+    *at++ = between;
+    if (right.n > 0)
+        memcpy(at, right.p, right.n);
+    return (struct sw_str){text, n};
+}
+
 /* Starts writing a registry event. If `time` is empty, the import's time is used. */
 static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *event_id,
                         const char *entity, struct sw_str id, struct sw_str time)
@@ -247,8 +277,8 @@ static void begin_entry(struct table_sheet *t, struct sw_jw *w, const char *even
     if (time.n == 0)
         time = sw_str(sw_rfc3339_format(table_time(t), 0, now));
     sw_cloudevent_begin(w, sw_str(event_id), SW_STR(SW_REGISTER_SOURCE),
-                        sw_arena_printf(&t->row_arena, "registry.%s", entity),
-                        sw_arena_printf(&t->row_arena, "%s/%.*s", entity, SW_STR_ARG(id)));
+                        joined(&t->row_arena, "registry", '.', sw_str(entity)),
+                        joined(&t->row_arena, entity, '/', id));
     sw_jw_member(w, "time", time);
     if (t->file->request.backfill)
         sw_jw_member(w, "recordedtime", time);
@@ -291,12 +321,9 @@ static void begin_register_event(struct table_sheet *t, struct sw_jw *w)
     char id[TABLE_ID_SIZE];
 
     for (size_t i = 0; table_has_residents(t) && i < t->top[0].n; i++) {
-        const struct sw_field *f =
-            sw_is_masked(table_at(&t->row, i))
-                ? field_of(t->file->request.schema, t->kind, SW_STR(""), t->top[0].field[i])
-                : NULL;
+        const struct sw_field *f = t->own[i].field;
 
-        if (f != NULL && f->personal != SW_PERSONAL_NONE)
+        if (f != NULL && f->personal != SW_PERSONAL_NONE && sw_is_masked(table_at(&t->row, i)))
             table_note_inferred(t, f->name, true);
     }
     row_id(t, sw_str_sub(sw_str(sw_rfc3339_format(table_time(t), 0, now)), 0, 10), id);
@@ -363,26 +390,29 @@ static bool has_amount(const struct table_sheet *t, bool is_help)
 
 void table_convert_register(struct table_sheet *t)
 {
-    struct sw_str type = column(t, &t->row, "type");
+    const bool is_event = t->kind == SW_REGISTER_EVENTS;
+    const struct sw_str type = is_event ? column(t, &t->row, "type") : SW_STR("");
     struct sw_jw w = {.out = &t->file->text};
 
+    if (t->own == NULL)
+        look_up_columns(t);
     t->file->bare.schema = t->file->request.schema;
-    (t->kind == SW_REGISTER_EVENTS ? begin_listed_event : begin_register_event)(t, &w);
+    (is_event ? begin_listed_event : begin_register_event)(t, &w);
     sw_cloudevent_data(&w);
     for (size_t i = 0; i < t->width && i < t->row.n; i++) {
         struct sw_str name = t->top[0].field[i];
-        const struct sw_field *f = field_of(t->file->request.schema, t->kind, type, name);
+        const struct sw_field *f =
+            is_event ? field_of(t->file->request.schema, t->kind, type, name) : t->own[i].field;
         const char *fault = cell_fault(t, i);
 
         if (fault != NULL && is_detail(t, f, i))
             table_note_unread(t, i);
         else if (fault != NULL)
             table_refuse(t, SIZE_MAX, "%.*s: %s", SW_STR_ARG(name), fault);
-        if (fault != NULL || sw_cell_clean(t->row.field[i]).n == 0 || is_attribute(t->kind, name))
+        if (fault != NULL || sw_cell_clean(t->row.field[i]).n == 0 || t->own[i].is_attribute)
             continue;
         /* In a list of events, an amount that is merged over several rows counts in the first. */
-        if (f != NULL && f->type == SW_FMONEY && t->kind == SW_REGISTER_EVENTS &&
-            t->typed->cells[i].is_merged_down)
+        if (f != NULL && f->type == SW_FMONEY && is_event && t->typed->cells[i].is_merged_down)
             sw_jw_member_int(&w, f->name.p, 0);
         else
             put_cell(t, &w, f, i);

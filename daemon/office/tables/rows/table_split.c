@@ -68,7 +68,7 @@ static bool is_value(struct sw_str cell)
     for (size_t i = 0; i < cell.n; i++) {
         if ((unsigned char)cell.p[i] >= 0x80 || cell.p[i] == '_')
             return false;
-        has_digit |= sw_digits_at(cell, i) > 0;
+        has_digit |= cell.p[i] >= '0' && cell.p[i] <= '9';
     }
     return has_digit;
 }

@@ -44,7 +44,7 @@ static struct sw_str next_word(struct sw_str *rest)
     for (size_t i = 0; i < all.n; i++) {
         *rest = sw_str_sub(all, i, all.n);
         for (size_t k = 0; k < SW_COUNTOF(signs); k++) {
-            if (sw_str_drop_front(rest, signs[k]))
+            if (all.p[i] == signs[k][0] && sw_str_drop_front(rest, signs[k]))
                 return sw_str_sub(all, 0, i);
         }
     }
