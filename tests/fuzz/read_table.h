@@ -40,8 +40,9 @@ static void check_packet(void *ctx, struct sw_packet packet)
         check_json(packet.text);
     if (packet.kind == SW_PACKET_EVENT && packet.line != 0 &&
         read_event(packet.text) != SW_ACCEPTED)
-        packet = (struct sw_packet){SW_PACKET_REFUSED, packet.line,
-                                    SW_STR("\tbad_field\tself_paid: idno is wrong")};
+        packet = (struct sw_packet){.kind = SW_PACKET_REFUSED,
+                                    .line = packet.line,
+                                    .text = SW_STR("\tbad_field\tself_paid: idno is wrong")};
     if (packet.kind == SW_PACKET_DOUBT)
         packet.kind = SW_PACKET_REFUSED; /* the daemon lists both alike */
     if (packet.kind == SW_PACKET_REFUSED && packet.line != e->refused_line) {

@@ -5,7 +5,6 @@
  * files at random, on different days. The second month's lists are declared whole. The files pass
  * through the real reader, layouts and comparison with the register. */
 #include "core/model/register/members.h"
-#include "core/model/register/references.h"
 #include "office/feeds/uploads/plan/plan.h"
 #include "office/tables/parser.h"
 #include "simulation.h"
@@ -121,9 +120,7 @@ static void on_packet(void *ctx, struct sw_packet packet)
     if (packet.kind != SW_PACKET_EVENT)
         bail(u->play, text.p);
     event = sw_service_pseudonymise_event(u->play->service, text, &u->arena);
-    if (sw_registry_resolve(&e->registry, &u->arena, e->rules->schema, &event, &err) !=
-            SW_ACCEPTED ||
-        !sw_table_plan_add(u->plan, e, event, packet.line, &err))
+    if (!sw_table_plan_add(u->plan, e, event, packet.line, &err))
         bail(u->play, err.text);
     *SW_ADD(u->events) = text;
 }

@@ -67,6 +67,7 @@ struct sw_context {
     /* Tracks the objects that the current input has changed and that have to be saved. */
     struct sw_dirty *dirty;
     struct sw_author author;
+    const struct sw_row_change *compared; /* see sw_engine_use_comparison(); may be NULL */
     uint32_t review;     /* the number of the review item that the input has left waiting, or 0 */
     enum sw_refusal why; /* the reason if the input is refused, else SW_ACCEPTED */
     struct sw_err *err;  /* receives the error message if the current input is refused */

@@ -165,7 +165,8 @@ static void try_events(struct attempt *a, const struct sw_str *event, uint32_t n
 
     for (uint32_t i = 0; i < n && a->why.n == 0; i++) {
         const enum sw_refusal why =
-            sw_try_entry(call->api->service, &trial, event[i], author, &call->arena, &err);
+            sw_try_entry(call->api->service, &trial, (struct sw_packet){.text = event[i]}, author,
+                         &call->arena, &err);
 
         if (why == SW_ACCEPTED)
             continue;

@@ -33,13 +33,22 @@ static bool is_entry(struct sw_packet packet)
 }
 
 enum sw_refusal sw_try_entry(struct sw_service *service, struct sw_row_trial *trial,
-                             struct sw_str event, struct sw_str author, struct sw_arena *arena,
+                             struct sw_packet event, struct sw_str author, struct sw_arena *arena,
                              struct sw_err *err)
 {
-    if (!is_entry_text(event))
+    const struct sw_offer row = {.kind = SW_IN_EVENT,
+                                 .body = event.text,
+                                 .is_row = true,
+                                 .memo = event.memo,
+                                 .author = author};
+    struct sw_envelope env;
+    enum sw_refusal why;
+
+    if (!is_entry_text(event.text))
         return SW_ACCEPTED;
-    event = sw_arena_str(arena, sw_service_input_of(service, event, author, arena).body);
-    return sw_register_try(sw_service_engine(service), trial, event, arena, err);
+    why = sw_service_event_of(service, &row, arena, &env, err);
+    return why == SW_ACCEPTED ? sw_register_try(sw_service_engine(service), trial, env, arena, err)
+                              : why;
 }
 
 static const struct sw_json *tree_of(struct sw_str event, struct sw_arena *arena)
@@ -82,10 +91,16 @@ static struct sw_str withheld(const struct sw_whole_rows *w, const char *kind, s
 }
 
 /* Appends an event to the row, unless it is empty or the row has it already. */
-static void put_once(struct sw_whole_rows *w, uint32_t line, struct sw_str event)
+static void put_once(struct sw_whole_rows *w, struct sw_packet event)
 {
-    if (event.n > 0 && !sw_text_has(sw_buf_view(&w->buffer), event))
-        sw_packet_put(&w->buffer, (struct sw_packet){SW_PACKET_EVENT, line, event});
+    if (event.text.n > 0 && !sw_text_has(sw_buf_view(&w->buffer), event.text))
+        sw_packet_put(&w->buffer, event);
+}
+
+/* Appends a withheld event likewise. */
+static void put_withheld(struct sw_whole_rows *w, uint32_t line, struct sw_str event)
+{
+    put_once(w, (struct sw_packet){.kind = SW_PACKET_EVENT, .line = line, .text = event});
 }
 
 /* Appends the withheld places along a path of names, from the county down. */
@@ -94,7 +109,7 @@ static void put_places(struct sw_whole_rows *w, uint32_t line, struct sw_str pat
 {
     for (size_t n = 1; n <= path.n; n++) {
         if (n == path.n || path.p[n] == '/')
-            put_once(w, line, withheld(w, "area", sw_str_sub(path, 0, n), scratch));
+            put_withheld(w, line, withheld(w, "area", sw_str_sub(path, 0, n), scratch));
     }
 }
 
@@ -111,10 +126,10 @@ static void put_entry(struct sw_whole_rows *w, struct sw_packet entry, struct sw
         place = sw_json_text(
             household.n > 0 ? sw_json_get(tree_of(household, scratch), "data") : data, "area");
     put_places(w, entry.line, place, scratch);
-    put_once(w, entry.line, household);
-    put_once(w, entry.line, withheld(w, "cadre", sw_json_text(data, "cadre"), scratch));
-    put_once(w, entry.line, withheld(w, "cadre", sw_json_text(data, "leader"), scratch));
-    put_once(w, entry.line, entry.text);
+    put_withheld(w, entry.line, household);
+    put_withheld(w, entry.line, withheld(w, "cadre", sw_json_text(data, "cadre"), scratch));
+    put_withheld(w, entry.line, withheld(w, "cadre", sw_json_text(data, "leader"), scratch));
+    put_once(w, entry);
 }
 
 /* Completes the row with the withheld events that it needs. Its own events replace them. */
@@ -154,7 +169,7 @@ static struct sw_str find_refused(struct sw_whole_rows *w, struct sw_service *se
     for (rest = w->packets; n > 1 && rest.n > 0 && w->why == SW_ACCEPTED;) {
         from = rest;
         sw_packet_take(&rest, &packet);
-        w->why = sw_try_entry(service, &trial, packet.text, author, scratch, &w->err);
+        w->why = sw_try_entry(service, &trial, packet, author, scratch, &w->err);
     }
     sw_intern_free(&trial.added);
     return w->why == SW_ACCEPTED ? SW_STR("") : sw_str_sub(from, 0, from.n - rest.n);

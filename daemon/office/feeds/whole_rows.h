@@ -7,6 +7,7 @@
 #define OFFICE_FEEDS_WHOLE_ROWS_H
 
 #include "core/engine/apply/register.h"
+#include "office/tables/tables.h"
 #include "service/loop/service.h"
 #include <shouwang/base/intern.h>
 #include <shouwang/base/mem.h>
@@ -27,7 +28,7 @@ struct sw_whole_rows {
 /* Tries the next event of a row like sw_register_try(), as the parser has written it. An event that
  * is no entry of the register passes. */
 enum sw_refusal sw_try_entry(struct sw_service *service, struct sw_row_trial *trial,
-                             struct sw_str event, struct sw_str author, struct sw_arena *arena,
+                             struct sw_packet event, struct sw_str author, struct sw_arena *arena,
                              struct sw_err *err);
 /* Returns the packets of the first row among `packets`. Returns an empty text if there are none,
  * or if the row may continue beyond them, which `are_last` rules out. */

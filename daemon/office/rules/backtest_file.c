@@ -191,7 +191,7 @@ static int compare_lines(const void *a, const void *b)
 enum sw_status sw_call_added_file(struct sw_call *call, struct sw_ruleset *rules,
                                   struct sw_added_file *file)
 {
-    struct trial t = {.watcher = {keep, drop_if_refused},
+    struct trial t = {.watcher = {.before = keep, .after = drop_if_refused},
                       .source = {.name = "upload", .ctx = &t, .ack = count_answer},
                       .call = call,
                       .file = file,

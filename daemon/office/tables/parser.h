@@ -61,6 +61,7 @@ struct sw_packet {
     enum sw_packet_kind kind;
     uint32_t line; /* line number in the table, from 1; 0 if the packet is not about a row */
     struct sw_str text;
+    struct sw_str memo; /* only the daemon may add it to an event, for sw_offer.memo */
 };
 
 /* Appends a packet to `out`. */

@@ -53,10 +53,11 @@ enum sw_code sw_parser_run(struct sw_str request, struct sw_str bytes, struct sw
     enum sw_code rc = SW_OK;
     int code;
 
-    sw_packet_put(&parser.input, (struct sw_packet){SW_PACKET_REQUEST, 0, request});
+    sw_packet_put(&parser.input, (struct sw_packet){.kind = SW_PACKET_REQUEST, .text = request});
     for (size_t at = 0; at < bytes.n; at += SW_PACKET_MAX)
         sw_packet_put(&parser.input,
-                      (struct sw_packet){SW_PACKET_BYTES, 0, sw_str_sub(bytes, at, SW_PACKET_MAX)});
+                      (struct sw_packet){.kind = SW_PACKET_BYTES,
+                                         .text = sw_str_sub(bytes, at, SW_PACKET_MAX)});
     signal(SIGPIPE, SIG_IGN); /* the parser may die before it has read its input */
     if (!sw_subprocess_start(&parser, sw_parser_process(variables)))
         rc = sw_fail(err, SW_EIO, "shouwangd --parser: %s", _(strerror(errno)));

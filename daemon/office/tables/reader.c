@@ -26,7 +26,7 @@ struct reader {
 static void emit(const struct reader *r, enum sw_packet_kind kind, uint32_t line,
                  struct sw_str text)
 {
-    r->in->emit(r->in->ctx, (struct sw_packet){kind, line, text});
+    r->in->emit(r->in->ctx, (struct sw_packet){.kind = kind, .line = line, .text = text});
 }
 
 static bool is_backfill(const struct reader *r)

@@ -79,6 +79,8 @@ struct sw_offer;
 struct sw_watcher {
     void (*before)(struct sw_watcher *w, const struct sw_offer *o, sw_time now);
     void (*after)(struct sw_watcher *w, bool is_accepted);
+    /* If `before` compares rows with the register, its last result, which the engine then uses. */
+    const struct sw_row_change *compared;
 };
 
 /* An input that a source offers to the service. `token` is passed back with the answer. */
@@ -97,6 +99,7 @@ struct sw_offer {
      * If it is refused, it is not stored as rejected: the caller passes the row to
      * sw_service_note_row(). */
     bool is_row;
+    struct sw_str memo; /* from sw_service_pseudonymise_row() for this row's body, or empty */
     struct sw_table_match *table; /* the rest of that table (row_versions.h), or NULL */
     struct sw_watcher *watcher;   /* may be NULL */
     /* more inputs follow at once, so the commit may wait for them */
@@ -302,6 +305,11 @@ struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,
  * result is `event` itself or is allocated in `arena`. */
 struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
                                             struct sw_arena *arena);
+/* Does the same for a row that will be offered later, and replaces the contents of `memo` by what
+ * spares that offer the work. The memo holds personal data. It may be empty, and one that is out of
+ * date is ignored. */
+struct sw_str sw_service_pseudonymise_row(struct sw_service *p, struct sw_str event,
+                                          struct sw_buf *memo, struct sw_arena *arena);
 /* Pseudonymises a household id from a request like sw_service_pseudonymise(), but leaves unchanged
  * an id that merely looks like a phone number. */
 struct sw_str sw_service_pseudonymise_household(struct sw_service *p, struct sw_str id,
@@ -402,6 +410,10 @@ void sw_service_give_up(struct sw_service *p, struct sw_str feed, struct sw_str 
 /* Returns the input that the engine would get if `author` sent `event` now, for a dry run. */
 struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, struct sw_str author,
                                     struct sw_arena *arena);
+/* Does the same for an offer, and returns its event like sw_envelope_read(). */
+enum sw_refusal sw_service_event_of(struct sw_service *p, const struct sw_offer *o,
+                                    struct sw_arena *arena, struct sw_envelope *event,
+                                    struct sw_err *err);
 
 /* ---- what has come back for the messages of `gateway test` -------------------------------- */
 

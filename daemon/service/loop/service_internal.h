@@ -501,6 +501,9 @@ struct sw_str sw_service_pseudonymise_as(struct sw_service *p, enum sw_text_kind
  * o->identities are allocated in `arena`. */
 void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o,
                                    struct sw_arena *arena);
+/* Does the same from the memo of a row that is still as it was offered. Returns false, and changes
+ * nothing, if there is none or it is out of date. */
+bool sw_service_recall_pseudonyms(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena);
 
 /* ---- rules.c ------------------------------------------------------------------------------ */
 

@@ -142,6 +142,11 @@ enum sw_verdict sw_register_apply(struct sw_engine *e, const struct sw_envelope 
     return SW_VERDICT_ACCEPTED;
 }
 
+void sw_engine_use_comparison(struct sw_engine *e, const struct sw_row_change *compared)
+{
+    e->ctx.compared = compared;
+}
+
 /* ---- trying a row ------------------------------------------------------------------------- */
 
 /* Checks whether the row's sender may not enter the identity number of this person's event. */
@@ -182,18 +187,14 @@ static void note_added(struct sw_row_trial *trial, const struct sw_envelope *env
 }
 
 enum sw_refusal sw_register_try(const struct sw_engine *e, struct sw_row_trial *trial,
-                                struct sw_str event, struct sw_arena *arena, struct sw_err *err)
+                                struct sw_envelope env, struct sw_arena *arena, struct sw_err *err)
 {
     const struct sw_schema *schema = e->rules->schema;
-    enum sw_refusal rc = sw_registry_resolve(&e->registry, arena, schema, &event, err);
+    enum sw_refusal rc = sw_registry_resolve(&e->registry, arena, schema, &env, err);
     struct sw_json *household;
-    struct sw_envelope env;
     struct sw_str unknown;
 
-    if (rc != SW_ACCEPTED || event.n == 0)
-        return rc;
-    rc = sw_envelope_read(arena, event, &env, err);
-    if (rc != SW_ACCEPTED || !sw_is_register_row(&env))
+    if (rc != SW_ACCEPTED || env.whole == NULL || !sw_is_register_row(&env))
         return rc;
     /* All events of a row have one time, so that cannot tell them apart. */
     rc = sw_row_try(&e->registry, arena, schema, &env, env.time > e->now ? env.time : e->now,

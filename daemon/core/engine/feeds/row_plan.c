@@ -981,9 +981,8 @@ enum sw_row_impact sw_row_impact_of(const struct sw_engine *e, struct sw_table_m
                                     struct sw_str event, sw_time now, struct sw_arena *arena)
 {
     struct row r = {.e = e, .arena = arena, .now = now, .table = table, .text = event};
-    struct sw_err err;
 
-    if (sw_registry_resolve(&e->registry, arena, e->rules->schema, &r.text, &err) != SW_ACCEPTED ||
+    if (!sw_registry_resolve_text(&e->registry, arena, e->rules->schema, &r.text) ||
         !read_row(&r) || sw_json_is_true(r.env.whole, SW_ROW_REFUNDED) ||
         sw_json_is_true(r.env.whole, SW_ENDS_ENTRY))
         return SW_IMPACT_NONE;

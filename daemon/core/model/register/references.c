@@ -2,6 +2,7 @@
 #include "core/model/register/references.h"
 #include "base/personal/name.h"
 #include "base/text/i18n.h"
+#include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/members.h"
 #include "core/model/register/retraction.h"
@@ -354,44 +355,59 @@ bool sw_rewrite_subject(struct rewrite *w, struct sw_str household, const struct
     return false;
 }
 
-/* Removes a member from an object and returns it, or returns NULL. */
-static const struct sw_json *take_member(struct sw_json *object, const char *key)
+/* Returns a copy of an object and of its direct members, apart from those that `omits` accepts. */
+static struct sw_json *copy_of(const struct sw_json *object, bool (*omits)(struct sw_str key),
+                               struct sw_arena *arena)
 {
-    for (struct sw_json **link = &object->first; *link != NULL; link = &(*link)->next) {
-        const struct sw_json *m = *link;
+    struct sw_json *copy = SW_ARENA_ARRAY(arena, struct sw_json, object->count + 1);
+    struct sw_json **link = &copy->first;
 
-        if (sw_str_is(m->key, key)) {
-            *link = m->next;
-            object->count--;
-            return m;
-        }
+    *copy = (struct sw_json){.kind = SW_JOBJECT};
+    for (const struct sw_json *m = object->first; m != NULL; m = m->next) {
+        if (omits(m->key))
+            continue;
+        *link = &copy[++copy->count];
+        **link = *m;
+        link = &(*link)->next;
     }
-    return NULL;
+    *link = NULL;
+    return copy;
 }
 
-/* Returns the text of the event with the id that was found, and without the names. */
-static struct sw_str rewritten(const struct rewrite *w, struct sw_str kind)
+static bool is_staff_row(struct sw_str key)
 {
-    struct sw_buf text = {0};
-    struct sw_jw out = {.out = &text};
+    return sw_str_is(key, SW_STAFF_ROW);
+}
 
-    sw_jw_object(&out);
-    for (const struct sw_json *m = w->in->whole->first; m != NULL; m = m->next) {
-        if (sw_str_is(m->key, SW_BY_NAMES) || sw_str_starts(m->key, SW_STR("person")))
-            continue;
-        sw_jw_key_str(&out, m->key);
-        if (sw_str_is(m->key, "subject"))
-            sw_jw_str(&out,
-                      sw_arena_printf(w->arena, "%.*s/%.*s", SW_STR_ARG(kind), SW_STR_ARG(w->id)));
-        else
-            sw_jw_value(&out, m);
+static bool is_about_names(struct sw_str key)
+{
+    return sw_str_is(key, SW_BY_NAMES) || sw_str_starts(key, SW_STR("person"));
+}
+
+/* Returns the event with the id that was found, and without the names. */
+static struct sw_envelope rewritten(const struct rewrite *w, struct sw_str kind)
+{
+    struct sw_json *whole = copy_of(w->in->whole, is_about_names, w->arena);
+    struct sw_json *data = sw_json_get(whole, "data");
+    struct sw_envelope event = *w->in;
+    struct sw_buf subject = {0};
+
+    sw_buf_str(&subject, kind);
+    sw_buf_char(&subject, '/');
+    sw_buf_str(&subject, w->id);
+    event.subject = sw_json_get(whole, "subject")->text = sw_buf_move(&subject, w->arena);
+    if (data != NULL) {
+        data->first = w->data->first;
+        data->count = w->data->count;
     }
-    sw_jw_end(&out);
-    return sw_buf_move(&text, w->arena);
+    event.whole = whole;
+    event.data = data;
+    event.who = (struct sw_person_details){0};
+    return event;
 }
 
 enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
-                                    const struct sw_schema *schema, struct sw_str *event,
+                                    const struct sw_schema *schema, struct sw_envelope *event,
                                     struct sw_err *err)
 {
     static bool (*const resolve[SW_ENTITIES])(struct rewrite *) = {
@@ -399,24 +415,38 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
         [SW_EPERSON] = resolve_person, [SW_ECADRE] = sw_resolve_cadre,
         [SW_ETEAM] = sw_resolve_duty,  [SW_EASSIGNMENT] = sw_resolve_duty,
         [SW_ESHIFT] = sw_resolve_shift};
-    struct sw_envelope in;
-    struct rewrite w = {.r = r, .arena = arena, .schema = schema, .in = &in, .err = err};
+    struct rewrite w = {
+        .r = r, .arena = arena, .schema = schema, .in = event, .id = event->subject, .err = err};
+    enum sw_entity entity = 0;
     struct sw_str kind;
 
-    /* An event that cannot be read is left to the engine, which reports why. */
-    if (!sw_str_has(*event, "\"" SW_BY_NAMES "\":true") ||
-        sw_envelope_read(arena, *event, &in, err) != SW_ACCEPTED)
+    if (!sw_json_is_true(event->whole, SW_BY_NAMES))
         return SW_ACCEPTED;
-    w.data = in.data != NULL ? sw_json_get(in.whole, "data") : SW_ARENA_NEW(arena, struct sw_json);
-    w.listed = take_member(w.data, SW_STAFF_ROW);
-    w.id = in.subject;
     sw_str_split(&w.id, '/', &kind);
-    for (size_t e = 0; e < SW_ENTITIES && w.id.n > 0; e++) {
-        if (resolve[e] == NULL || !sw_str_is(kind, sw_entity_name((enum sw_entity)e)))
-            continue;
-        if (!(sw_str_starts(in.type, SW_STR("registry.")) ? resolve[e] : resolve_event)(&w))
-            return SW_REFUSED_UNKNOWN_SUBJECT;
-        *event = w.id.n == 0 ? SW_STR("") : rewritten(&w, kind);
-    }
+    while (entity < SW_ENTITIES && !sw_str_is(kind, sw_entity_name(entity)))
+        entity++;
+    if (entity == SW_ENTITIES || resolve[entity] == NULL || w.id.n == 0)
+        return SW_ACCEPTED;
+    w.listed = sw_json_get(event->data, SW_STAFF_ROW);
+    w.data = event->data != NULL ? copy_of(event->data, is_staff_row, arena)
+                                 : SW_ARENA_NEW(arena, struct sw_json);
+    if (!(sw_str_starts(event->type, SW_STR("registry.")) ? resolve[entity] : resolve_event)(&w))
+        return SW_REFUSED_UNKNOWN_SUBJECT;
+    *event = w.id.n == 0 ? (struct sw_envelope){0} : rewritten(&w, kind);
     return SW_ACCEPTED;
+}
+
+bool sw_registry_resolve_text(const struct sw_registry *r, struct sw_arena *arena,
+                              const struct sw_schema *schema, struct sw_str *event)
+{
+    struct sw_envelope env;
+    struct sw_err err;
+
+    if (!sw_str_has(*event, SW_BY_NAMES))
+        return true;
+    if (sw_envelope_read(arena, *event, &env, &err) != SW_ACCEPTED ||
+        sw_registry_resolve(r, arena, schema, &env, &err) != SW_ACCEPTED || env.whole == NULL)
+        return false;
+    *event = sw_event_text(env.whole, arena);
+    return true;
 }

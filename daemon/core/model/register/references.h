@@ -47,14 +47,18 @@ uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path);
 /* Checks whether a village's full name includes a township between the county and the village. */
 bool sw_path_has_township(struct sw_str path);
 
-/* Replaces the names in the text of a pseudonymised event by ids, with the new text in `arena`.
- * The log thus holds only ids. A text that is not marked SW_BY_NAMES is left unchanged. A new cadre
+/* Replaces the names in a valid, pseudonymised event by ids, so that the log holds only ids. *event
+ * then has a new tree in `arena`, and the old one stays as it is. An event that is not marked
+ * SW_BY_NAMES is left unchanged. A new cadre
  * gets an unused id, and a new place a provisional code that begins with 99 and depends on its
  * name. Returns SW_REFUSED_UNKNOWN_SUBJECT with *err if a place or a head is ambiguous, or must
- * exist and does not. Empties the text if it ends a duty that its cadre does not have, or
+ * exist and does not. Sets event->whole to NULL if it ends a duty that its cadre does not have, or
  * would undo a change of staff that was made by hand. */
 enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena *arena,
-                                    const struct sw_schema *schema, struct sw_str *event,
+                                    const struct sw_schema *schema, struct sw_envelope *event,
                                     struct sw_err *err);
+/* Does the same for the text of an event. Returns false if that fails or leaves no event. */
+bool sw_registry_resolve_text(const struct sw_registry *r, struct sw_arena *arena,
+                              const struct sw_schema *schema, struct sw_str *event);
 
 #endif

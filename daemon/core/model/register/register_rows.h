@@ -48,6 +48,10 @@ struct sw_row_change {
     struct sw_value *before, *after;
     uint8_t *field;
     uint64_t confirmed; /* as in struct sw_event; this alone is not news */
+    /* Only from sw_row_compare(): which event was compared and when, and what was read of it. */
+    const struct sw_json *of;
+    sw_time now;
+    struct sw_event event;
 };
 
 /* Checks whether two values of a fact are equal, or both unknown. */
@@ -74,10 +78,13 @@ struct sw_before_apply {
     void (*run)(void *ctx, const struct sw_envelope *in);
     void *ctx;
 };
-/* Applies an event like sw_registry_apply(). `before` may be NULL. */
+/* Applies an event like sw_registry_apply(). `before` may be NULL. So may `compared`, a result of
+ * sw_row_compare() for the registry as it is. If that is about this row, it is used up instead of
+ * comparing again. */
 enum sw_refusal sw_registry_apply_with(struct sw_registry *r, struct sw_arena *arena,
                                        const struct sw_schema *schema, const struct sw_envelope *in,
                                        sw_time now, const struct sw_before_apply *before,
+                                       const struct sw_row_change *compared,
                                        struct sw_changed *changed, struct sw_err *err);
 
 /* The state of one entry, apart from the facts in its history. */

@@ -456,7 +456,6 @@ static enum sw_refusal read_data(struct sw_registry_change *c)
     c->event.is_imported =
         sw_str_is(c->in->source, SW_REGISTER_SOURCE) && !sw_json_is_true(c->in->whole, SW_EDITED);
     c->event.key = sw_event_key(c->r, c->in->source, c->in->id);
-    c->event.content = sw_event_content(c->r, c->in);
     if (c->in->reverses.n > 0 && c->entity != SW_EHOUSEHOLD)
         return sw_change_conflict(
             c, _("only facts of households can be taken back; send the right values"));
@@ -517,16 +516,47 @@ const struct sw_changed sw_no_change = {.household = SW_NONE,
                                         .recoded = SW_NONE,
                                         .assigned = SW_NONE};
 
+static enum sw_refusal apply_event(struct sw_registry_change *c)
+{
+    const enum sw_refusal rc = sw_change_read(c);
+
+    if (rc != SW_ACCEPTED)
+        return rc;
+    if (c->before != NULL)
+        c->before->run(c->before->ctx, c->in);
+    c->event.content = sw_event_content(c->r, c->in);
+    return entities[c->entity].apply(c);
+}
+
+static enum sw_refusal apply_row(struct sw_registry_change *c, const struct sw_row_change *compared)
+{
+    struct sw_row_change fresh;
+
+    if (compared == NULL || compared->of != c->in->whole || compared->now != c->now) {
+        const enum sw_refusal rc =
+            sw_row_compare(c->r, c->arena, c->schema, c->in, c->now, &fresh, c->err);
+
+        if (rc != SW_ACCEPTED)
+            return rc;
+        compared = &fresh;
+    }
+    c->entity = compared->entity;
+    c->id = compared->id;
+    c->event = compared->event;
+    return sw_row_apply(c, compared, entities[c->entity].apply);
+}
+
 enum sw_refusal sw_registry_apply(struct sw_registry *r, struct sw_arena *arena,
                                   const struct sw_schema *schema, const struct sw_envelope *in,
                                   sw_time now, struct sw_changed *changed, struct sw_err *err)
 {
-    return sw_registry_apply_with(r, arena, schema, in, now, NULL, changed, err);
+    return sw_registry_apply_with(r, arena, schema, in, now, NULL, NULL, changed, err);
 }
 
 enum sw_refusal sw_registry_apply_with(struct sw_registry *r, struct sw_arena *arena,
                                        const struct sw_schema *schema, const struct sw_envelope *in,
                                        sw_time now, const struct sw_before_apply *before,
+                                       const struct sw_row_change *compared,
                                        struct sw_changed *changed, struct sw_err *err)
 {
     struct sw_registry_change c = {.r = r,
@@ -537,13 +567,8 @@ enum sw_refusal sw_registry_apply_with(struct sw_registry *r, struct sw_arena *a
                                    .before = before,
                                    .changed = sw_no_change,
                                    .err = err};
-    enum sw_refusal rc = sw_change_read(&c);
+    enum sw_refusal rc = sw_is_register_row(in) ? apply_row(&c, compared) : apply_event(&c);
 
-    if (rc == SW_ACCEPTED && before != NULL && !sw_is_register_row(in))
-        before->run(before->ctx, in);
-    if (rc == SW_ACCEPTED)
-        rc = sw_is_register_row(in) ? sw_row_apply(&c, entities[c.entity].apply)
-                                    : entities[c.entity].apply(&c);
     if (rc == SW_ACCEPTED && c.changed.reused)
         rc = sw_event_reused(in, err);
     *changed = c.changed;

@@ -191,11 +191,9 @@ void sw_roster_reinstate(struct sw_registry *r);
 
 /* Takes a person out of the register as if never added. `at` is from sw_stamp(). */
 void sw_person_retract(struct sw_registry *r, uint32_t person, uint32_t at);
-/* Compares the imported row in *c with the registry. */
-void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change *d);
-/* Applies the imported row in *c through the handler `apply`, unless it changes nothing, which
- * counts as a repeat. Returns SW_ACCEPTED or the reason for refusal. */
-enum sw_refusal sw_row_apply(struct sw_registry_change *c,
+/* Applies the imported row in *c through the handler `apply`, unless its comparison `d` shows that
+ * it changes nothing, which counts as a repeat. Returns SW_ACCEPTED or the reason for refusal. */
+enum sw_refusal sw_row_apply(struct sw_registry_change *c, const struct sw_row_change *d,
                              enum sw_refusal (*apply)(struct sw_registry_change *c));
 
 #endif

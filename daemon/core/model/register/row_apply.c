@@ -131,37 +131,36 @@ static enum sw_refusal apply_permanent(struct sw_registry_change *c, struct sw_r
     return rc;
 }
 
-enum sw_refusal sw_row_apply(struct sw_registry_change *c,
+enum sw_refusal sw_row_apply(struct sw_registry_change *c, const struct sw_row_change *d,
                              enum sw_refusal (*apply)(struct sw_registry_change *c))
 {
     struct sw_row_undo *undo = SW_ARENA_NEW(c->arena, struct sw_row_undo);
-    struct sw_row_change d;
     enum sw_refusal rc;
 
-    sw_change_compare(c, &d);
-    c->changed.repeat = !d.is_news && d.confirmed == 0;
+    c->changed.repeat = !d->is_news && d->confirmed == 0;
     *undo = (struct sw_row_undo){
-        .entity = c->entity, .entry = d.entry, .repeated = repeated_facts(c, &d)};
+        .entity = c->entity, .entry = d->entry, .repeated = repeated_facts(c, d)};
     if (c->changed.repeat) {
         c->changed.undo = undo;
         return SW_ACCEPTED;
     }
-    if (d.is_news && c->before != NULL)
+    if (d->is_news && c->before != NULL)
         c->before->run(c->before->ctx, c->in);
+    c->event.content = sw_event_content(c->r, c->in);
     if (sw_change_is_permanent(c))
         return apply_permanent(c, undo, apply);
     c->is_row = true;
     if (has_facts(c->entity))
-        reduce(c, &d);
-    if (d.entry != SW_NONE)
-        undo->before = state_of(c->r, c->entity, d.entry);
+        reduce(c, d);
+    if (d->entry != SW_NONE)
+        undo->before = state_of(c->r, c->entity, d->entry);
     rc = apply(c);
     if (rc != SW_ACCEPTED || c->changed.repeat)
         return rc;
     undo->entry = sw_entry_find(c->r, c->entity, c->id);
     undo->key = has_facts(c->entity) && !c->has_no_facts ? c->event.key : 0;
     undo->after = state_of(c->r, c->entity, undo->entry);
-    undo->is_added = d.entry == SW_NONE;
+    undo->is_added = d->entry == SW_NONE;
     /* state_of() zeroes the whole union first, so its bytes can be compared. */
     undo->has_state = !undo->is_added &&
                       !sw_str_eq((struct sw_str){(const char *)&undo->before, sizeof(undo->before)},

@@ -149,7 +149,8 @@ static struct recency recency_of(const struct sw_registry_change *c, const struc
 /* Compares the row's facts, which have the same indexes as in the stream `facts`, with the history
  * of `household`. `person` is SW_NONE for the household's own facts. */
 static void compare_facts(const struct sw_registry_change *c, const struct sw_stream *facts,
-                          uint32_t household, uint32_t person, struct sw_row_change *d)
+                          uint32_t household, uint32_t person, struct recency recency,
+                          struct sw_row_change *d)
 {
     const struct sw_history *h = &c->r->household[household].history;
     struct sw_fact_filter filter = {.person = person, .last = sw_change_stamp(c)};
@@ -159,23 +160,29 @@ static void compare_facts(const struct sw_registry_change *c, const struct sw_st
     struct sw_fact_source source[SW_FIELDS_MAX];
     const struct sw_fact_source row = {facts, 0, filter.last, c->event.is_imported};
     const bool is_edit = is_edited(c);
-    const struct recency recency = recency_of(c, facts, household, person);
+    /* `newest` and `source` are set. Only an edit or a new value needs them. */
+    bool is_traced = false;
 
-    sw_facts_trace(h, facts, (struct sw_fact_filter){person, UINT32_MAX, false}, newest, source);
     sw_history_stated(h, facts, filter, before);
     filter.only_imported = true;
     sw_history_stated(h, facts, filter, imported);
     for (uint32_t i = person == SW_NONE ? 0 : 1; i < facts->n_fields; i++) {
         const bool is_in_force = sw_is_same_fact(d->after[i], before[i]);
+        const bool is_as_imported = sw_is_same_fact(d->after[i], imported[i]);
 
         d->before[i] = before[i];
         if (!sw_change_given(c, i) && (c->event.cleared >> i & 1) == 0)
             continue;
         if (is_edit && is_in_force)
             continue;
+        if (!is_traced && (is_edit || !is_as_imported)) {
+            sw_facts_trace(h, facts, (struct sw_fact_filter){person, UINT32_MAX, false}, newest,
+                           source);
+            is_traced = true;
+        }
         /* An edit may restore the imported value, but not against an event, which may have arrived
          * after the export. */
-        if (sw_is_same_fact(d->after[i], imported[i]) && !(is_edit && source[i].stream == facts)) {
+        if (is_as_imported && !(is_edit && source[i].stream == facts)) {
             if (!is_in_force && d->after[i].kind != SW_KUNKNOWN)
                 d->field[i] = SW_FIELD_KEPT;
             d->confirmed |= recency.can_confirm & UINT64_C(1) << i;
@@ -217,11 +224,12 @@ static void compare_standing(const struct sw_registry_change *c, const struct sw
 static void compare_household(const struct sw_registry_change *c, struct sw_row_change *d)
 {
     const struct sw_household *h = &c->r->household[d->entry];
+    const struct sw_stream *facts = &c->schema->streams[SW_FACTS];
 
     if (sw_intern_find(&c->r->household_id, c->id) != d->entry &&
         !sw_str_eq(c->id, sw_household_number(c->r, d->entry)))
         return; /* This number was merged into another household, whose facts it must not set. */
-    compare_facts(c, &c->schema->streams[SW_FACTS], d->entry, SW_NONE, d);
+    compare_facts(c, facts, d->entry, SW_NONE, recency_of(c, facts, d->entry, SW_NONE), d);
     compare_standing(c, &h->standing, d);
     d->stays_ended |= h->is_empty;
     compare_given(d, SW_NATIONAL_ID,
@@ -232,20 +240,17 @@ static void compare_household(const struct sw_registry_change *c, struct sw_row_
 
 /* Compares the household that a person's row names with the one that was last imported. */
 static void compare_membership(const struct sw_registry_change *c, const struct sw_person *p,
-                               struct sw_row_change *d)
+                               struct recency recency, struct sw_row_change *d)
 {
     const struct sw_registry *r = c->r;
     bool is_in_force = d->household == p->household;
     const bool is_as_listed =
         p->listed_in != SW_NONE &&
         sw_registry_household(r, sw_intern_text(&r->household_id, p->listed_in)) == d->household;
-    struct recency recency = {0};
 
     d->before[0] = text_value(&r->household_id, p->household);
     if (!sw_change_given(c, 0) || sw_change_stamp(c) < sw_stamp(p->since, p->moment))
         return;
-    if (c->schema->persons != NULL)
-        recency = recency_of(c, c->schema->persons, p->household, d->entry);
     if (is_as_listed && c->event.day > p->since)
         d->confirmed |= recency.can_confirm & 1;
     if (is_edited(c))
@@ -288,11 +293,14 @@ static void compare_person(const struct sw_registry_change *c, struct sw_row_cha
 {
     const struct sw_registry *r = c->r;
     const struct sw_person *p = &r->person[d->entry];
+    const struct sw_stream *facts = c->schema->persons;
+    const struct recency recency =
+        facts != NULL ? recency_of(c, facts, p->household, d->entry) : (struct recency){0};
     uint32_t at = sw_change_stamp(c);
 
-    compare_membership(c, p, d);
-    if (c->schema->persons != NULL)
-        compare_facts(c, c->schema->persons, p->household, d->entry, d);
+    compare_membership(c, p, recency, d);
+    if (facts != NULL)
+        compare_facts(c, facts, p->household, d->entry, recency, d);
     compare_standing(c, &p->standing, d);
     if (sw_name_hash(r, sw_change_text(c, index_of(d, "name"))) != 0)
         compare_listed(c, d, "name", text_value(&r->texts, p->listed_name),
@@ -409,7 +417,7 @@ uint32_t sw_entry_find(const struct sw_registry *r, enum sw_entity entity, struc
     return entity == SW_EAREA && entry != SW_NONE && sw_area_is_removed(r, entry) ? SW_NONE : entry;
 }
 
-void sw_change_compare(const struct sw_registry_change *c, struct sw_row_change *d)
+static void compare_change(const struct sw_registry_change *c, struct sw_row_change *d)
 {
     static void (*const compare[SW_ENTITIES])(const struct sw_registry_change *c,
                                               struct sw_row_change *d) = {
@@ -457,7 +465,10 @@ enum sw_refusal sw_row_compare(const struct sw_registry *r, struct sw_arena *are
     enum sw_refusal rc = sw_change_read(&c);
 
     if (rc == SW_ACCEPTED) {
-        sw_change_compare(&c, out);
+        compare_change(&c, out);
+        out->of = in->whole;
+        out->now = now;
+        out->event = c.event;
         return rc;
     }
     *out = (struct sw_row_change){

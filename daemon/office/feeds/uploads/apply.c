@@ -79,8 +79,9 @@ static void note_refusal(struct sw_apply *a, uint32_t line, const char *code, st
     struct sw_buf text = {0};
 
     sw_buf_printf(&text, "\t%s\t%.*s", code, SW_STR_ARG(why));
-    sw_packet_put(&a->job->refused,
-                  (struct sw_packet){SW_PACKET_REFUSED, line, sw_buf_view(&text)});
+    sw_packet_put(
+        &a->job->refused,
+        (struct sw_packet){.kind = SW_PACKET_REFUSED, .line = line, .text = sw_buf_view(&text)});
     sw_buf_free(&text);
 }
 
@@ -291,6 +292,7 @@ static bool submit(struct sw_apply *a, const struct sw_offer *o)
     count_remark(a, (uint32_t)row.token, a->table.remark);
     if (a->table.remark == SW_REMARK_POSTPONED) {
         row.body = sw_arena_str(&a->arena, row.body);
+        row.memo = SW_STR("");
         *SW_ADD(a->postponed) = row;
     }
     return true;
@@ -334,6 +336,7 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
                          .token = row * (UINT64_C(1) << 32) + packet.line,
                          .kind = SW_IN_EVENT,
                          .body = packet.text,
+                         .memo = packet.memo,
                          .backfill = a->job->is_backfill != 0,
                          .is_row = packet.line != 0,
                          .more = row != 0 && row < a->last_announced,
@@ -357,7 +360,8 @@ static bool offer(struct sw_apply *a, struct sw_packet packet)
 
 static void queue_event(struct sw_apply *a, struct sw_buf *text)
 {
-    sw_packet_put(&a->packets, (struct sw_packet){SW_PACKET_EVENT, 0, sw_buf_view(text)});
+    sw_packet_put(&a->packets,
+                  (struct sw_packet){.kind = SW_PACKET_EVENT, .text = sw_buf_view(text)});
     sw_buf_free(text);
 }
 
@@ -482,7 +486,7 @@ static bool take_row(struct sw_apply *a)
     return row.n > 0;
 }
 
-/* Offers packets to the service for at most SLICE microseconds. Returns true if nothing is left to
+/* Offers rows to the service for about SLICE microseconds. Returns true if nothing is left to
  * offer. A rehearsal holds up nobody and is not sliced, because each end of a batch would evaluate
  * its families again. */
 static bool offer_slice(struct sw_apply *a)
@@ -494,7 +498,7 @@ static bool offer_slice(struct sw_apply *a)
         struct sw_str rest = a->whole.packets;
         struct sw_packet packet;
 
-        if (a->watcher == NULL && sw_monotonic() >= end) {
+        if (a->watcher == NULL && rest.n == 0 && sw_monotonic() >= end) {
             schedule(a);
             return false;
         }

@@ -161,7 +161,7 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
 {
     char reason[REASON_MAX];
 
-    if (p->has_summary || p->error.n > 0)
+    if (p->has_summary || p->error.n > 0 || packet.memo.n > 0)
         return false;
     switch (packet.kind) {
     case SW_PACKET_EVENT:
@@ -173,8 +173,9 @@ static bool take_packet(struct sw_parsing *p, struct sw_packet packet, struct sw
         sw_packet_put(keep, packet);
         return p->job->refused.n <= REFUSED_MAX;
     case SW_PACKET_DOUBT: /* it is listed like a refusal, but is no outcome of its row */
-        sw_packet_put(&p->job->refused, (struct sw_packet){SW_PACKET_REFUSED, packet.line,
-                                                           clean(packet.text, reason)});
+        sw_packet_put(&p->job->refused, (struct sw_packet){.kind = SW_PACKET_REFUSED,
+                                                           .line = packet.line,
+                                                           .text = clean(packet.text, reason)});
         return p->job->refused.n <= REFUSED_MAX;
     case SW_PACKET_SAMPLE:
         if (!is_json(packet.text, SW_JARRAY))
@@ -233,7 +234,7 @@ static void put_next_piece(void *parsing)
 
     if (rc == SW_OK)
         sw_packet_put(&p->parser.input,
-                      (struct sw_packet){SW_PACKET_BYTES, 0, sw_buf_view(&piece)});
+                      (struct sw_packet){.kind = SW_PACKET_BYTES, .text = sw_buf_view(&piece)});
     else if (rc == SW_EBAD)
         finish(p, sw_str(err.text));
     sw_buf_free(&piece);
@@ -307,7 +308,8 @@ static void put_request(struct sw_parsing *p)
     }
     sw_jw_end(&w);
     sw_jw_end(&w);
-    sw_packet_put(&p->parser.input, (struct sw_packet){SW_PACKET_REQUEST, 0, sw_buf_view(&text)});
+    sw_packet_put(&p->parser.input,
+                  (struct sw_packet){.kind = SW_PACKET_REQUEST, .text = sw_buf_view(&text)});
     sw_buf_str(&p->parser.input, sw_buf_view(&job->refused));
     sw_buf_free(&text);
 }

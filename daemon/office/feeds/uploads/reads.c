@@ -158,11 +158,11 @@ void sw_read_select_records(struct sw_upload_job *job)
         if (sw_intern_find(&present, key) != SW_NONE || job->since > since)
             sw_buf_printf(&listed, "%.*s %lld\n", SW_STR_ARG(key), (long long)since);
         else
-            sw_packet_put(&records,
-                          (struct sw_packet){
-                              SW_PACKET_EVENT, 0,
-                              sw_arena_printf(&job->arena, "{\"" SW_ROW_RESUBMITTED "\":\"%.*s\"}",
-                                              SW_STR_ARG(key))});
+            sw_packet_put(&records, (struct sw_packet){.kind = SW_PACKET_EVENT,
+                                                       .text = sw_arena_printf(
+                                                           &job->arena,
+                                                           "{\"" SW_ROW_RESUBMITTED "\":\"%.*s\"}",
+                                                           SW_STR_ARG(key))});
     }
     sw_buf_free(&job->records);
     job->records = records;

@@ -66,8 +66,9 @@ void sw_repeats_check(struct sw_repeats *r)
 static void end_row(struct sw_repeats *r, size_t most)
 {
     if (r->unproven == 0 && r->found.n > 0 && r->found.n <= PIECE_BYTES)
-        sw_packet_put(&r->rows,
-                      (struct sw_packet){SW_PACKET_BYTES, r->row, sw_buf_view(&r->found)});
+        sw_packet_put(&r->rows, (struct sw_packet){.kind = SW_PACKET_BYTES,
+                                                   .line = r->row,
+                                                   .text = sw_buf_view(&r->found)});
     sw_buf_clear(&r->found);
     if (r->rows.n <= most)
         return;
@@ -83,7 +84,8 @@ static bool push_and_record(struct sw_repeats *r, struct sw_service *service,
     const bool is_taken = sw_rehearsal_push(service, o, &is_repeat, &hold);
 
     if (is_taken && is_repeat && r->unproven > 0) {
-        sw_packet_put(&r->found, (struct sw_packet){SW_PACKET_BYTES, 0, sw_buf_view(&hold)});
+        sw_packet_put(&r->found,
+                      (struct sw_packet){.kind = SW_PACKET_BYTES, .text = sw_buf_view(&hold)});
         r->unproven--;
     } else if (is_taken) {
         r->unproven = UINT32_MAX;

@@ -116,8 +116,8 @@ void sw_parsing_stop(struct sw_uploads *all);
 
 /* Starts the plan of the current upload, as part of its dry run. */
 void sw_planning_start(struct sw_uploads *all);
-/* Adds one packet from the parser to the plan. Returns it, or a refusal in its place that is valid
- * until the next call. */
+/* Adds one packet from the parser to the plan. Returns it with its memo, or a refusal in its place.
+ * Either is valid until the next call. */
 struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet);
 /* Reads the list's other parts after the last packet, and completes the plan in short slices
  * of the loop. Then calls `done` with the reason of a failure, or with an empty text. */

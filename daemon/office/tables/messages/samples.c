@@ -28,7 +28,9 @@ struct sampler {
 static void emit(const struct sampler *s, enum sw_packet_kind kind, uint32_t line,
                  struct sw_str text)
 {
-    s->in->emit(s->in->ctx, (struct sw_packet){kind, line, sw_utf8_cut(text, SW_PACKET_MAX / 2)});
+    s->in->emit(s->in->ctx, (struct sw_packet){.kind = kind,
+                                               .line = line,
+                                               .text = sw_utf8_cut(text, SW_PACKET_MAX / 2)});
 }
 
 /* ---- the draft ---------------------------------------------------------------------------- */

@@ -1,6 +1,7 @@
 /* apply.c - the stages that give an input its time, and apply it to the engine. */
 #include "base/os/log.h"
 #include "base/text/i18n.h"
+#include "core/engine/apply/register.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/row_versions.h"
@@ -80,6 +81,19 @@ enum stage_result sw_entrance_catch_up(struct incoming *in)
 
 /* ---- the engine --------------------------------------------------------------------------- */
 
+static enum sw_verdict apply_watched(struct sw_service *p, const struct sw_offer *o, sw_time now,
+                                     struct sw_refused *refused)
+{
+    enum sw_verdict verdict;
+
+    o->watcher->before(o->watcher, o, now);
+    sw_engine_use_comparison(p->engine, o->watcher->compared);
+    verdict = sw_service_apply(p, o, now, refused);
+    sw_engine_use_comparison(p->engine, NULL);
+    o->watcher->after(o->watcher, verdict != SW_VERDICT_REJECTED);
+    return verdict;
+}
+
 /* Applies an offered input like sw_service_apply(), and stores the values of its pseudonyms. They
  * are stored for a duplicate too, so that sending an input again brings back a missing value. */
 static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *o, sw_time now,
@@ -90,11 +104,7 @@ static enum sw_verdict apply_offer(struct sw_service *p, const struct sw_offer *
     enum sw_verdict verdict;
 
     sw_service_keep_identities(p, o);
-    if (o->watcher != NULL)
-        o->watcher->before(o->watcher, o, now);
-    verdict = sw_service_apply(p, o, now, refused);
-    if (o->watcher != NULL)
-        o->watcher->after(o->watcher, verdict != SW_VERDICT_REJECTED);
+    verdict = (o->watcher != NULL ? apply_watched : sw_service_apply)(p, o, now, refused);
     if (verdict == SW_VERDICT_REJECTED || verdict == SW_VERDICT_ERASES)
         sw_service_drop_identities(p, identities);
     if (dropped % 100 == 0 && sw_engine_dropped_replies(p->engine) > dropped)

@@ -62,7 +62,8 @@ enum stage_result sw_entrance_pseudonymise(struct incoming *in)
     /* Pseudonyms are put into the text, which must therefore have one spelling. */
     if (o->tree != NULL && (in->tidied.has_changed || sw_plain_json_length(o->tree) != o->body.n))
         o->body = sw_event_text(o->tree, in->arena);
-    sw_service_pseudonymise_offer(in->service, o, in->arena);
+    if (!sw_service_recall_pseudonyms(in->service, o, in->arena))
+        sw_service_pseudonymise_offer(in->service, o, in->arena);
     return STAGE_GO_ON;
 }
 
@@ -97,40 +98,59 @@ enum stage_result sw_entrance_resolve_names(struct incoming *in)
     const bool names_others = sw_json_get(o->tree, SW_MEMBER_IDNOS) != NULL ||
                               sw_json_get(sw_json_get(o->tree, "data"), SW_STAFF_ROW) != NULL;
     struct sw_refused refused = {.why = SW_ACCEPTED};
-    struct sw_str body = o->body;
+    struct sw_envelope event = o->event;
 
-    if (o->is_valid)
-        in->by_names = o->event;
+    if (!o->is_valid) /* the engine reports why */
+        return STAGE_GO_ON;
+    in->by_names = event;
     refused.why = sw_registry_resolve(sw_engine_registry(e), in->arena,
-                                      sw_ruleset_schema(sw_engine_rules(e)), &body, &refused.err);
-    if (body.n == 0 && o->body.n > 0) {
+                                      sw_ruleset_schema(sw_engine_rules(e)), &event, &refused.err);
+    if (refused.why != SW_ACCEPTED) {
+        sw_service_reject(in->service, o, &refused);
+        return STAGE_ANSWERED;
+    }
+    if (event.whole == NULL) {
         in->verdict = SW_VERDICT_DUPLICATE;
         sw_entrance_close_by_names(in);
         return sw_incoming_ignore(in, "");
     }
-    sw_offer_set_body(o, body, in->arena);
-    if (refused.why != SW_ACCEPTED) {
-        sw_service_reject(in->service, o, &refused);
-        return STAGE_ANSWERED;
+    if (event.whole != o->tree) {
+        o->tree = SW_ARENA_NEW(in->arena, struct sw_json);
+        *o->tree = *event.whole;
+        o->body = sw_event_text(o->tree, in->arena);
+        read_envelope(o);
     }
     if (names_others) /* their own rows may yet be refused, as after an erasure */
         sw_offer_prune_identities(o, in->arena);
     return STAGE_GO_ON;
 }
 
-/* Returns a JSON object, which has members and ends with its brace, with one more. */
-static struct sw_str with_member(struct sw_str object, const char *key, struct sw_str text,
-                                 struct sw_arena *arena)
+/* Returns a JSON object, which has members and ends with its brace, with `more` and the members
+ * after it. */
+static struct sw_str with_members(struct sw_str object, const struct sw_json *more,
+                                  struct sw_arena *arena)
 {
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
+    sw_buf_reserve(&out, 2 * object.n);
     sw_buf_put(&out, object.p, object.n - 1);
     sw_jw_object(&w);
-    sw_jw_member(&w, key, text);
+    for (; more != NULL; more = more->next)
+        sw_jw_member(&w, more->key.p, more->text);
     sw_jw_end(&w);
     out.p[object.n - 1] = ','; /* in place of the second opening brace */
     return sw_buf_move(&out, arena);
+}
+
+/* Checks whether a row's text need only be extended by its author: it has none yet, and is spelt as
+ * its tree would be written. */
+static bool lacks_only_author(const struct sw_offer *o)
+{
+    return o->answer != NULL ||
+           (o->is_row && o->tree != NULL && sw_json_get(o->tree, SW_AUTHOR) == NULL &&
+            sw_json_get(o->tree, SW_UNIX_ACCOUNT) == NULL &&
+            sw_plain_json_length(o->tree) == o->body.n);
 }
 
 /* Returns the account that has published an event, if the audit trail may need it: that is, if the
@@ -151,11 +171,10 @@ static struct sw_str publisher_of(const struct incoming *in)
 enum stage_result sw_entrance_stamp_author(struct incoming *in)
 {
     struct sw_offer *o = &in->offer;
-    /* The event of a message's row has no author yet, so its text need only be extended. */
-    const bool is_added = o->answer != NULL;
+    const bool is_added = lacks_only_author(o);
 
     if (o->tree != NULL && sw_event_set_author(o->tree, o->author, in->arena)) {
-        o->body = is_added ? with_member(o->body, SW_AUTHOR, o->author, in->arena)
+        o->body = is_added ? with_members(o->body, sw_json_get(o->tree, SW_AUTHOR), in->arena)
                            : sw_event_text(o->tree, in->arena);
         read_envelope(o);
     }

@@ -32,6 +32,17 @@ struct sw_input sw_service_input_of(struct sw_service *p, struct sw_str event, s
                              in.offer.body};
 }
 
+enum sw_refusal sw_service_event_of(struct sw_service *p, const struct sw_offer *o,
+                                    struct sw_arena *arena, struct sw_envelope *event,
+                                    struct sw_err *err)
+{
+    struct incoming in = {.service = p, .offer = *o, .arena = arena};
+
+    sw_entrance_run_dry(&in);
+    *event = in.offer.event;
+    return in.offer.is_valid ? SW_ACCEPTED : sw_envelope_read(arena, in.offer.body, event, err);
+}
+
 static bool has_capacity(struct sw_service *p, const struct sw_offer *o)
 {
     struct sw_feed_counts *feed = sw_service_feed(p, o->feed);

@@ -5,6 +5,7 @@
  * lines) therefore contain only pseudonyms (base/pseudonym.h), and replaying the log does not have
  * to pseudonymise again. identities.c stores the values. */
 #include "base/crypto/crypt.h"
+#include "base/text/scan.h"
 #include "base/text/utf8.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/model/events/event_tree.h"
@@ -20,10 +21,13 @@ struct scan {
     struct sw_str text;
     struct sw_str type; /* of an event that has been parsed; otherwise empty */
     struct sw_arena *arena;
+    sw_day today;                                /* its latest_birth() */
     const struct sw_field *field[SW_FIELDS_MAX]; /* the personal fields that the text may have */
     size_t n_fields;
     bool lists_values; /* whether `identities` is wanted; it costs a look-up for each value */
     const struct sw_new_identity *identities;
+    struct sw_buf *memo; /* receives all values instead, unless it is NULL */
+    bool reads_register; /* the result may be another when the register has changed */
 };
 
 /* ---- household numbers -------------------------------------------------------------------- */
@@ -44,8 +48,7 @@ static bool is_identity_number(const struct scan *s, struct sw_str number)
     enum { AREA_CODE = 12, OLD_FORM = 15, NEW_FORM = 18, CARD = 20 };
     char digits[SW_IDNO_SIZE];
     enum sw_idno_fault fault =
-        sw_idno_read(number.n == CARD ? sw_str_sub(number, 0, NEW_FORM) : number,
-                     latest_birth(s->service), digits);
+        sw_idno_read(number.n == CARD ? sw_str_sub(number, 0, NEW_FORM) : number, s->today, digits);
 
     if (fault == SW_IDNO_GOOD && number.n != OLD_FORM)
         return true;
@@ -66,8 +69,7 @@ static bool is_phone_number(const struct scan *s, struct sw_str number)
 /* Checks whether a household is registered, or was erased, under the pseudonym of this number. */
 static bool has_pseudonymous_household(const struct scan *s, struct sw_str number)
 {
-    const struct sw_pseudonymiser plain = {.key = s->service->lease.key,
-                                           .today = latest_birth(s->service)};
+    const struct sw_pseudonymiser plain = {.key = s->service->lease.key, .today = s->today};
     const struct sw_registry *r = sw_engine_registry(s->service->engine);
     struct sw_buf quoted = {0};
     struct sw_str token;
@@ -81,7 +83,7 @@ static bool has_pseudonymous_household(const struct scan *s, struct sw_str numbe
 
 /* Returns true if a number is in a position where a household id is expected, and is not an
  * identity or phone number. A registered household keeps the form in which it was first stored. */
-static bool is_household_id(const struct scan *s, const struct sw_phone_candidate *f)
+static bool is_household_id(struct scan *s, const struct sw_phone_candidate *f)
 {
     static const char *const keys[] = {"household", "from", "into", SW_NATIONAL_ID};
     bool is_id_field = s->what == SW_TEXT_HOUSEHOLD_ID && f->before.p == NULL && f->key.n == 0;
@@ -92,6 +94,7 @@ static bool is_household_id(const struct scan *s, const struct sw_phone_candidat
         is_id_field |= sw_str_is(f->key, keys[i]);
     if (!is_id_field || !f->is_bare || !f->is_last)
         return false;
+    s->reads_register = true;
     if (sw_intern_find(&sw_engine_registry(s->service->engine)->household_id, f->phone) != SW_NONE)
         return true;
     return !(f->phone.n == SW_PHONE_SIZE - 1 ? is_phone_number : is_identity_number)(s, f->phone) &&
@@ -101,7 +104,7 @@ static bool is_household_id(const struct scan *s, const struct sw_phone_candidat
 /* Checks whether a number is exempt from pseudonymising. */
 static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
 {
-    const struct scan *s = ctx;
+    struct scan *s = ctx;
 
     return (s->what == SW_TEXT_EVENT || s->what == SW_TEXT_HOUSEHOLD_ID) && is_household_id(s, f);
 }
@@ -112,8 +115,7 @@ static bool may_stay(void *ctx, const struct sw_phone_candidate *f)
  * plain search is used because the text may be malformed JSON. */
 static bool has_quoted(struct sw_str text, struct sw_str word)
 {
-    while (sw_text_has(text, word)) {
-        const char *p = memmem(text.p, text.n, word.p, word.n);
+    for (const char *p; (p = sw_text_find(text, word)) != NULL;) {
         bool is_opened = p > text.p && p[-1] == '"';
 
         text = sw_str_sub(text, (size_t)(p - text.p) + word.n, text.n);
@@ -128,14 +130,49 @@ static bool may_have_type(const struct scan *s, struct sw_str type)
     return s->type.n > 0 ? sw_str_eq(s->type, type) : has_quoted(s->text, type);
 }
 
-static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
+static void add_personal(struct scan *s, const struct sw_field *f, size_t n)
 {
-    if (!may_have_type(s, type))
-        return;
     for (size_t i = 0; i < n && s->n_fields < SW_COUNTOF(s->field); i++) {
         if (f[i].personal != SW_PERSONAL_NONE)
             s->field[s->n_fields++] = &f[i];
     }
+}
+
+static void add_fields(struct scan *s, struct sw_str type, const struct sw_field *f, size_t n)
+{
+    if (may_have_type(s, type))
+        add_personal(s, f, n);
+}
+
+/* Returns the bit of the kind of entry with this name, or 0. */
+static uint32_t entity_bit(struct sw_str name)
+{
+    for (enum sw_entity e = 0; e < SW_ENTITIES; e++) {
+        if (sw_str_is(name, sw_entity_name(e)))
+            return 1U << e;
+    }
+    return 0;
+}
+
+/* Returns a bit for each kind of entry that the text may register. This is may_have_type() for all
+ * of them in one search. */
+static uint32_t possible_entities(const struct scan *s)
+{
+    const struct sw_str prefix = SW_STR("\"registry.");
+    struct sw_str rest = s->type.n > 0 ? s->type : s->text;
+    uint32_t entities = 0;
+
+    if (s->type.n > 0)
+        return sw_str_drop_front(&rest, "registry.") ? entity_bit(rest) : 0;
+    for (const char *p; (p = sw_text_find(rest, prefix)) != NULL;) {
+        const char *end;
+
+        rest = sw_str_sub(rest, (size_t)(p - rest.p) + prefix.n, rest.n);
+        end = memchr(rest.p, '"', rest.n);
+        if (end != NULL)
+            entities |= entity_bit(sw_str_sub(rest, 0, (size_t)(end - rest.p)));
+    }
+    return entities;
 }
 
 /* Fills p->personal_types for this schema, unless that has been done. */
@@ -156,8 +193,13 @@ static void list_personal_types(struct sw_service *p, const struct sw_schema *sc
     }
 }
 
-/* Lists the personal fields of the type of event that the text is, according to the schema that
- * will be active when it is applied. */
+/* Returns the schema that will be active when the next input is applied. */
+static const struct sw_schema *schema_of(const struct sw_service *p)
+{
+    return sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
+}
+
+/* Lists the personal fields of the type of event that the text is. */
 static void find_fields(struct scan *s)
 {
     static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
@@ -171,8 +213,10 @@ static void find_fields(struct scan *s)
     static const struct sw_field cell = {.name = {SW_ROW_DETAIL_KEY, sizeof(SW_ROW_DETAIL_KEY) - 1},
                                          .personal = SW_PERSONAL_TEXT};
     struct sw_service *p = s->service;
-    const struct sw_schema *schema =
-        sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
+    const struct sw_schema *schema = schema_of(p);
+    const uint32_t of_staff =
+        1U << SW_ECADRE | 1U << SW_ETEAM | 1U << SW_EASSIGNMENT | 1U << SW_ESHIFT;
+    uint32_t entities;
 
     if (s->what == SW_TEXT_REPLY) {
         s->field[s->n_fields++] = &sender;
@@ -184,16 +228,15 @@ static void find_fields(struct scan *s)
     }
     add_fields(s, SW_STR(SW_APPLICATION_ADD), form, SW_COUNTOF(form));
     add_fields(s, SW_STR(SW_APPLICATION_CONFIRM), &form[1], 1);
-    if (s->type.n > 0 || sw_str_has(s->text, "\"registry.")) {
-        add_fields(s, SW_STR("registry.cadre"), staff, SW_COUNTOF(staff));
-        add_fields(s, SW_STR("registry.cadre"), &listed, 1);
-        add_fields(s, SW_STR("registry.team"), &listed, 1);
-        add_fields(s, SW_STR("registry.assignment"), &listed, 1);
-        add_fields(s, SW_STR("registry.shift"), &listed, 1);
-        add_fields(s, SW_STR("registry.household"), schema->household_fields,
-                   schema->n_household_fields);
-        add_fields(s, SW_STR("registry.person"), schema->person_fields, schema->n_person_fields);
-    }
+    entities = possible_entities(s);
+    if ((entities & 1U << SW_ECADRE) != 0)
+        add_personal(s, staff, SW_COUNTOF(staff));
+    if ((entities & of_staff) != 0)
+        add_personal(s, &listed, 1);
+    if ((entities & 1U << SW_EHOUSEHOLD) != 0)
+        add_personal(s, schema->household_fields, schema->n_household_fields);
+    if ((entities & 1U << SW_EPERSON) != 0)
+        add_personal(s, schema->person_fields, schema->n_person_fields);
     list_personal_types(p, schema);
     for (size_t i = 0; i < p->personal_types.n; i++) {
         const struct sw_stream *st = &schema->streams[p->personal_types.id[i]];
@@ -256,22 +299,78 @@ static enum sw_personal kind_in_message(void *ctx, struct sw_str key, struct sw_
     return is_ascii ? SW_PERSONAL_NONE : SW_PERSONAL_TEXT;
 }
 
+/* ---- memos -------------------------------------------------------------------------------- */
+
+/* A row of the register is read by its plan, its rehearsal and its import, and pseudonymised only
+ * by the first. Its memo is this head, the values that were replaced, and the resulting text if
+ * that differs. A start makes all memos again, so their form may change between releases. */
+struct memo_head {
+    uint64_t schema; /* the digest of the schema that has named the personal fields */
+    sw_day today;    /* the latest birth that an identity number could have */
+    uint32_t value_bytes;
+};
+
+static void put_memo_value(struct sw_buf *memo, const struct sw_pseudonym *token,
+                           struct sw_str value)
+{
+    const uint32_t size = (uint32_t)value.n;
+
+    sw_buf_put(memo, token->key, sizeof(token->key));
+    sw_buf_put(memo, &size, sizeof(size));
+    sw_buf_str(memo, value);
+}
+
+/* Moves the first `n` bytes of a memo to `out`. */
+static void take_bytes(struct sw_str *memo, void *out, size_t n)
+{
+    SW_ASSERT(memo->n >= n);
+    memcpy(out, memo->p, n);
+    *memo = sw_str_sub(*memo, n, memo->n);
+}
+
+/* Removes the first value from those of a memo and returns it, with its key in *token. */
+static struct sw_str take_memo_value(struct sw_str *values, struct sw_pseudonym *token)
+{
+    struct sw_str value;
+    uint32_t size;
+
+    take_bytes(values, token->key, sizeof(token->key));
+    take_bytes(values, &size, sizeof(size));
+    value = sw_str_sub(*values, 0, size);
+    *values = sw_str_sub(*values, size, values->n);
+    return value;
+}
+
 /* ---- texts -------------------------------------------------------------------------------- */
+
+/* Returns the list of new values, with this one added unless the directory has it. */
+static const struct sw_new_identity *with_value(const struct sw_service *p,
+                                                const struct sw_new_identity *list,
+                                                const struct sw_pseudonym *token,
+                                                struct sw_str value, struct sw_arena *arena)
+{
+    struct sw_new_identity *entry;
+
+    if (sw_directory_find(sw_engine_directory(p->engine), token).n > 0)
+        return list;
+    entry = SW_ARENA_NEW(arena, struct sw_new_identity);
+    entry->row.key = sw_arena_str(arena, (struct sw_str){token->key, sizeof(token->key)});
+    entry->row.value = sw_arena_str(arena, value);
+    entry->next = list;
+    return entry;
+}
 
 static void note_value(void *ctx, struct sw_str token, struct sw_str value)
 {
     struct scan *s = ctx;
-    struct sw_new_identity *entry;
     struct sw_pseudonym found;
 
-    if (!sw_pseudonym_next(&token, &found) ||
-        sw_directory_find(sw_engine_directory(s->service->engine), &found).n > 0)
+    if (!sw_pseudonym_next(&token, &found))
         return;
-    entry = SW_ARENA_NEW(s->arena, struct sw_new_identity);
-    entry->row.key = sw_arena_str(s->arena, (struct sw_str){found.key, sizeof(found.key)});
-    entry->row.value = sw_arena_str(s->arena, value);
-    entry->next = s->identities;
-    s->identities = entry;
+    if (s->memo != NULL)
+        put_memo_value(s->memo, &found, value);
+    else
+        s->identities = with_value(s->service, s->identities, &found, value, s->arena);
 }
 
 /* Returns the pseudonymised text, and lists the values that are new in s->identities. */
@@ -284,7 +383,7 @@ static struct sw_str pseudonymise(struct scan *s)
                                        .replaced = s->lists_values ? note_value : NULL};
     struct sw_buf out = {0};
 
-    options.today = latest_birth(p);
+    options.today = s->today = latest_birth(p);
     find_fields(s);
     options.field = s->n_fields > 0 ? kind_of_field : NULL;
     if (s->what == SW_TEXT_MESSAGE)
@@ -318,10 +417,11 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                                             "\"member\":\"",
                                             "\"from\":\"",
                                             "\"into\":\""};
-    const struct scan *s = ctx;
+    struct scan *s = ctx;
     const struct sw_registry *r = sw_engine_registry(s->service->engine);
     bool is_id = false;
 
+    s->reads_register = true;
     if (s->what != SW_TEXT_EVENT)
         return false;
     if (found->kind == SW_PERSONAL_STAFF || (sw_str_ends(found->before, SW_STR("\"idno\":\"")) &&
@@ -334,28 +434,14 @@ static bool is_harmless(void *ctx, const struct sw_pseudonym *found)
                      sw_intern_find(&r->cadre_id, found->token) != SW_NONE);
 }
 
-/* Returns the pseudonymised text of an offer. Adds the new values to o->identities if it
- * `lists_values`. */
-static struct sw_str pseudonymise_body(struct sw_service *p, struct sw_offer *o, bool lists_values,
-                                       struct sw_arena *arena)
+/* Pseudonymises a text from outside, which may already have pseudonyms in it. */
+static struct sw_str pseudonymise_foreign(struct scan *s)
 {
-    struct scan s = {.service = p,
-                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY
-                             : o->is_message        ? SW_TEXT_MESSAGE
-                                                    : SW_TEXT_EVENT,
-                     .text = o->body,
-                     .type = sw_json_text(o->tree, "type"),
-                     .arena = arena,
-                     .lists_values = lists_values,
-                     .identities = o->identities};
     struct sw_buf disarmed = {0};
 
-    if (!o->has_pseudonyms && o->rejected == 0 &&
-        sw_pseudonyms_disarm(o->body, is_harmless, &s, &disarmed))
-        s.text = sw_buf_move(&disarmed, arena);
-    s.text = pseudonymise(&s);
-    o->identities = s.identities;
-    return s.text;
+    if (sw_pseudonyms_disarm(s->text, is_harmless, s, &disarmed))
+        s->text = sw_buf_move(&disarmed, s->arena);
+    return pseudonymise(s);
 }
 
 /* Checks whether the value of a token in an offer is shown just like that of the token `known`. */
@@ -401,20 +487,85 @@ static void restore_exported_texts(const struct sw_service *p, struct sw_offer *
     sw_offer_prune_identities(o, arena);
 }
 
-void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+static void set_pseudonymised(const struct sw_service *p, struct sw_offer *o, struct sw_str body,
+                              struct sw_arena *arena)
 {
-    sw_offer_set_body(o, pseudonymise_body(p, o, true, arena), arena);
+    sw_offer_set_body(o, body, arena);
     o->has_pseudonyms = true;
     if (o->is_row && sw_json_is_true(o->tree, SW_EDITED))
         restore_exported_texts(p, o, arena);
 }
 
+void sw_service_pseudonymise_offer(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    struct scan s = {.service = p,
+                     .what = o->kind == SW_IN_REPLY ? SW_TEXT_REPLY
+                             : o->is_message        ? SW_TEXT_MESSAGE
+                                                    : SW_TEXT_EVENT,
+                     .text = o->body,
+                     .type = sw_json_text(o->tree, "type"),
+                     .arena = arena,
+                     .lists_values = true,
+                     .identities = o->identities};
+    const struct sw_str body =
+        o->has_pseudonyms || o->rejected != 0 ? pseudonymise(&s) : pseudonymise_foreign(&s);
+
+    o->identities = s.identities;
+    set_pseudonymised(p, o, body, arena);
+}
+
 struct sw_str sw_service_pseudonymise_event(struct sw_service *p, struct sw_str event,
                                             struct sw_arena *arena)
 {
-    struct sw_offer o = {.kind = SW_IN_EVENT, .body = event};
+    return pseudonymise_foreign(
+        &(struct scan){.service = p, .what = SW_TEXT_EVENT, .text = event, .arena = arena});
+}
 
-    return pseudonymise_body(p, &o, false, arena);
+struct sw_str sw_service_pseudonymise_row(struct sw_service *p, struct sw_str event,
+                                          struct sw_buf *memo, struct sw_arena *arena)
+{
+    struct scan s = {.service = p,
+                     .what = SW_TEXT_EVENT,
+                     .text = event,
+                     .arena = arena,
+                     .lists_values = true,
+                     .memo = memo};
+    struct memo_head head = {.schema = schema_of(p)->digest};
+    struct sw_str text;
+
+    sw_buf_clear(memo);
+    sw_buf_put(memo, &head, sizeof(head));
+    text = pseudonymise_foreign(&s);
+    head.today = s.today;
+    head.value_bytes = (uint32_t)(memo->n - sizeof(head));
+    memcpy(memo->p, &head, sizeof(head));
+    if (s.reads_register)
+        sw_buf_clear(memo);
+    else if (text.p != event.p)
+        sw_buf_str(memo, text);
+    return text;
+}
+
+bool sw_service_recall_pseudonyms(struct sw_service *p, struct sw_offer *o, struct sw_arena *arena)
+{
+    struct sw_str memo = o->memo;
+    struct sw_str values, text;
+    struct memo_head head;
+
+    if (memo.n == 0 || !o->is_row)
+        return false;
+    take_bytes(&memo, &head, sizeof(head));
+    if (head.schema != schema_of(p)->digest || head.today != latest_birth(p))
+        return false;
+    for (values = sw_str_sub(memo, 0, head.value_bytes); values.n > 0;) {
+        struct sw_pseudonym token = {0};
+        const struct sw_str value = take_memo_value(&values, &token);
+
+        o->identities = with_value(p, o->identities, &token, value, arena);
+    }
+    text = sw_str_sub(memo, head.value_bytes, memo.n);
+    set_pseudonymised(p, o, text.n > 0 ? text : o->body, arena);
+    return true;
 }
 
 struct sw_str sw_service_pseudonymise(struct sw_service *p, struct sw_str text,

@@ -103,7 +103,7 @@ mkfifo "$work/pipe"
 parser=$!
 pids="$pids $parser"
 exec 8>"$work/pipe"
-perl -e 'print pack "LLL/a*", 0, 0, $ARGV[0]' "{\"rules\": \"$work/rules\", \"name\": \"a.csv\", \"size\": 1}" >&8
+perl -e 'print pack "LLLLa*", 0, 0, length $ARGV[0], 0, $ARGV[0]' "{\"rules\": \"$work/rules\", \"name\": \"a.csv\", \"size\": 1}" >&8
 if ldd "$build/shouwangd" | grep -q asan; then
     ok 0 "# SKIP AddressSanitizer cannot run under the filter"
 else

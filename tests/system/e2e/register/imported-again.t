@@ -1,5 +1,6 @@
 #!/bin/bash
-# The unchanged rows of a register are only counted, and still have every effect of a repeat.
+# The unchanged rows of a register are only counted, and still have every effect of a repeat. No
+# row is pseudonymised twice without need.
 . "$(dirname "$0")/../lib.sh"
 
 write_config
@@ -33,4 +34,28 @@ is "$(open_refusals)" 1 "a faulty row is listed"
 load 三月.csv >/dev/null
 is "$(open_refusals)" 0 "and its unchanged original closes it"
 stop_daemon
+
+# ---- a row is pseudonymised once, unless that is out of date when it is imported -------------------
+
+cp -a data data.before
+{ row 5 610999196001010019 冯金宝 && row 13900000006 610999196001010027 石玉兰 && second 4; } | table >四月.csv
+# confirmed_after SECONDS: previews and then imports that table, and prints what is logged and shown.
+confirmed_after() {
+    local upload
+
+    rm -rf data && cp -a data.before data && clock_at "2026-12-15 11:00" && start_daemon
+    upload=$(shouwang event import --dry-run 四月.csv 2>&1 | sed -n 's/.*upload confirm //p')
+    advance "$1"
+    shouwang upload confirm "$upload" >confirm.log 2>&1
+    is_done() { [ "$(shouwang upload show "$upload" --wait --format json | jq -r .state.name)" = "done" ]; }
+    wait_for is_done
+    db "select body from event" | grep -E '"registry\.(household|person)"' | sed 's/T[0-9:.]*Z//g'
+    items household list | jq -r .household.name | sort
+    stop_daemon
+}
+confirmed_after 0 >at-once
+confirmed_after 86400 >next-day
+like "$(cat at-once)" 冯金宝 "a name that the plan has pseudonymised is stored with the import"
+is "$(grep -c '610999196001\|13900000006' at-once)" 0 "and the log has no number"
+is "$(cat at-once)" "$(cat next-day)" "pseudonymising the rows again on the next day gives the same"
 done_testing

@@ -250,7 +250,8 @@ struct sw_old_values sw_apply_to_registry(struct sw_engine *e, const struct sw_e
     const struct sw_before_apply before = {copy_before, &c};
 
     e->ctx.why = sw_registry_apply_with(&e->registry, &e->arena, e->rules->schema, env, e->now,
-                                        sw_is_auditing(e) ? &before : NULL, changed, e->ctx.err);
+                                        sw_is_auditing(e) ? &before : NULL, e->ctx.compared,
+                                        changed, e->ctx.err);
     return c.old;
 }
 

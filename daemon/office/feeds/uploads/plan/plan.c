@@ -26,6 +26,7 @@ void sw_table_plan_free(struct sw_table_plan *plan)
     sw_arena_free(&plan->arena);
     sw_arena_free(&plan->scratch);
     sw_intern_free(&plan->keys);
+    sw_buf_free(&plan->key);
     free(plan->covered.at);
     free(plan->first.at);
     free(plan->household_mark.at);
@@ -85,6 +86,23 @@ struct row {
     uint32_t line;
 };
 
+/* Sets the row's `env`, with ids in place of names. Returns false if the plan has no use for it.
+ *
+ * A household with an unknown place is still noted, so that it does not count as omitted. A post or
+ * an assignment has no id without its place, and is left for the service to refuse. */
+static bool read_row(struct row *row, struct sw_str event)
+{
+    struct sw_engine *e = row->view;
+    struct sw_err err;
+
+    if (sw_envelope_read(&e->arena, event, &row->env, &err) != SW_ACCEPTED)
+        return false;
+    if (sw_registry_resolve(&e->registry, &e->arena, e->rules->schema, &row->env, &err) !=
+        SW_ACCEPTED)
+        return sw_str_is(row->env.type, "registry.household");
+    return row->env.whole != NULL;
+}
+
 /* Sets the row's `entity` and `id`. Returns false if it is about no entry of the register. */
 static bool identify(struct row *row)
 {
@@ -125,13 +143,14 @@ static void mark_seen(struct sw_table_plan *plan, const struct row *row, bool is
 static const struct sw_plan_first *first_like(struct sw_table_plan *plan, const struct row *row,
                                               uint32_t content)
 {
-    const struct sw_str key =
-        plan->is_other_part
-            ? row->env.subject
-            : sw_arena_printf(&row->view->arena, "%.*s %lld", SW_STR_ARG(row->env.subject),
-                              (long long)(row->env.time / SW_SECOND));
-    const uint32_t id = sw_intern_add(&plan->keys, key);
+    const int64_t second = row->env.time / SW_SECOND;
+    uint32_t id;
 
+    sw_buf_clear(&plan->key);
+    sw_buf_str(&plan->key, row->env.subject);
+    if (!plan->is_other_part)
+        sw_buf_put(&plan->key, &second, sizeof(second));
+    id = sw_intern_add(&plan->keys, sw_buf_view(&plan->key));
     if (id < plan->first.n)
         return &plan->first.at[id];
     *SW_ADD(plan->first) = (struct sw_plan_first){row->line, content};
@@ -189,7 +208,7 @@ bool sw_table_plan_add(struct sw_table_plan *plan, const struct sw_engine *e, st
 
     view.arena = plan->scratch;
     plan->keys.key = plan->entries.key = e->registry.key;
-    if (sw_envelope_read(&view.arena, event, &row.env, err) == SW_ACCEPTED) {
+    if (read_row(&row, event)) {
         /* The engine's time stands still between inputs, so the row's own time may be later. */
         view.now = row.env.time > e->ctx.received ? row.env.time : e->ctx.received;
         if (sw_is_register_row(&row.env)) {

@@ -47,9 +47,9 @@ bool sw_table_plan_cover(struct sw_table_plan *plan, const struct sw_engine *e, 
 /* Declares that the following rows are from the list's other files, which were imported before.
  * They only count as listed, and are not to be sent again. */
 void sw_table_plan_other_parts(struct sw_table_plan *plan);
-/* Notes one pseudonymised event, which comes from this line of the table. Events that are not
- * such rows are ignored. Returns false and sets *err if the row must not be sent,
- * because an earlier line has different values for the same household or person id. */
+/* Notes one pseudonymised event, which may have names for ids and comes from this line of the
+ * table. Events that are not such rows are ignored. Returns false and sets *err if the row must not
+ * be sent, because an earlier line has different values for the same household or person id. */
 bool sw_table_plan_add(struct sw_table_plan *plan, const struct sw_engine *e, struct sw_str event,
                        uint32_t line, struct sw_err *err);
 /* Searches a part of the register for entries that the table no longer lists. Call it after the

@@ -62,6 +62,7 @@ struct sw_table_plan {
     bool has_kinds; /* a row gives a household's `kind` */
 
     struct sw_intern keys; /* the subjects of the rows so far */
+    struct sw_buf key;     /* scratch space for one of them */
     SW_ROWS(struct sw_plan_first) first;
     /* If the last household's row was refused as a duplicate: its id, and the line of the first.
      * The rows of its persons, which follow it, must not add them to the other family. */

@@ -1,7 +1,6 @@
 /* planning.c - the part of an upload's dry run that makes its plan: passes it the parser's rows and
  * those of the list's other files, and appends its closing events to the rows. */
 #include "base/text/utf8.h"
-#include "core/model/register/references.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "office/tables/tables.h"
 #include <fcntl.h>
@@ -15,6 +14,7 @@ struct sw_planning {
     struct sw_upload_job *job;
     struct sw_table_plan *plan;
     struct sw_arena scratch;
+    struct sw_buf memo; /* that of the last packet */
     struct sw_err refusal;
     uint32_t duplicates;       /* rows that the plan itself has refused */
     struct sw_str parts;       /* the numbers of the other parts that have yet to be read */
@@ -67,9 +67,20 @@ void sw_planning_stop(struct sw_uploads *all)
     ev_timer_stop(all->loop, &c->slice);
     sw_table_plan_free(c->plan);
     sw_arena_free(&c->scratch);
+    sw_buf_free(&c->memo);
     forget_part(c);
     free(c);
     all->planning = NULL;
+}
+
+/* Checks whether c->memo is to go with its packet. A read's events are changed before they are
+ * offered, and the size of the rows has to stay bounded by that of the parser's output. */
+static bool deserves_memo(const struct sw_planning *c, struct sw_packet packet)
+{
+    enum { GROWTH_MAX = 3 };
+
+    return packet.line != 0 && !sw_upload_is_read(c->job) && packet.text.n <= SW_EVENT_BYTES_MAX &&
+           c->memo.n <= GROWTH_MAX * packet.text.n;
 }
 
 struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet)
@@ -77,7 +88,6 @@ struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet
     struct sw_planning *c = all->planning;
     enum sw_language before;
     struct sw_str event;
-    bool has_id;
 
     if (c == NULL || packet.kind != SW_PACKET_EVENT || !sw_table_plan_wants(packet.text))
         return packet;
@@ -86,16 +96,12 @@ struct sw_packet sw_planning_add(struct sw_uploads *all, struct sw_packet packet
     if (sw_str_has(packet.text, "\"is_partial\":true"))
         return packet;
     before = sw_language_use((enum sw_language)c->job->language);
-    event = sw_service_pseudonymise_event(all->service, packet.text, &c->scratch);
-    /* A household with an unknown place is still noted, so that it does not count as omitted. A
-     * post or an assignment has no id without its place, and is left for the service to refuse. */
-    has_id = sw_registry_resolve(sw_engine_registry(engine_of(c)), &c->scratch,
-                                 sw_ruleset_schema(sw_engine_rules(engine_of(c))), &event,
-                                 &c->refusal) == SW_ACCEPTED ||
-             sw_str_has(event, "\"registry.household\"");
-    if (has_id &&
-        !sw_table_plan_add(c->plan, engine_of(c), event, SW_LINE_ROW(packet.line), &c->refusal)) {
-        packet = (struct sw_packet){SW_PACKET_REFUSED, packet.line, sw_str(c->refusal.text)};
+    event = sw_service_pseudonymise_row(all->service, packet.text, &c->memo, &c->scratch);
+    if (deserves_memo(c, packet))
+        packet.memo = sw_buf_view(&c->memo);
+    if (!sw_table_plan_add(c->plan, engine_of(c), event, SW_LINE_ROW(packet.line), &c->refusal)) {
+        packet = (struct sw_packet){
+            .kind = SW_PACKET_REFUSED, .line = packet.line, .text = sw_str(c->refusal.text)};
         c->duplicates++;
     }
     sw_arena_reset(&c->scratch);
@@ -119,9 +125,9 @@ static enum sw_code append_closing(struct sw_planning *c, bool *is_done, struct 
     for (int n = 0; n < CLOSING_SLICE && !*is_done; n++) {
         *is_done = !sw_table_plan_closing(c->plan, engine_of(c), c->closed++, time, &event);
         if (!*is_done)
-            sw_packet_put(&packets, (struct sw_packet){
-                                        SW_PACKET_EVENT, 0,
-                                        sw_import_mark(sw_buf_view(&event), c->import, &marked)});
+            sw_packet_put(&packets, (struct sw_packet){.kind = SW_PACKET_EVENT,
+                                                       .text = sw_import_mark(sw_buf_view(&event),
+                                                                              c->import, &marked)});
     }
     rc = sw_sealed_open(&rows, c->all, job->id, SW_PART_ROWS, O_WRONLY | O_APPEND, err);
     if (rc == SW_OK && packets.n > 0)

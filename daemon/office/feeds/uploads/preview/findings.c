@@ -1,8 +1,8 @@
 /* findings.c - watches a service take the rows of a table, and counts what each does to the
  * register.
  *
- * Just before the engine applies a row, the row is put to the comparison that the engine itself is
- * about to make, on the same state. The result is kept if the engine then accepts the row. */
+ * Just before the engine applies a row, the row is compared with the register, and the engine goes
+ * by the same comparison. What follows from it is kept if the engine accepts the row. */
 #include "core/engine/cases/cases.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/model/events/imported.h"
@@ -59,7 +59,12 @@ void sw_row_finding_add(struct sw_findings *f, enum sw_finding finding, uint32_t
 
 static struct sw_str listed_key(struct sw_findings *f, enum sw_entity entity, struct sw_str id)
 {
-    return sw_arena_printf(&f->view.arena, "%d %.*s", entity, SW_STR_ARG(id));
+    char *key = sw_arena_alloc(&f->view.arena, 1 + id.n);
+
+    key[0] = (char)entity;
+    if (id.n > 0)
+        memcpy(key + 1, id.p, id.n);
+    return (struct sw_str){key, 1 + id.n};
 }
 
 bool sw_table_lists(struct sw_findings *f, enum sw_entity entity, struct sw_str id)
@@ -211,6 +216,7 @@ static void before_event(struct sw_watcher *w, const struct sw_offer *o, sw_time
 
     f->change.entity = SW_ENTITIES;
     f->new_head.household = SW_NONE;
+    w->compared = NULL;
     f->overwrites = false;
     if (!o->is_valid)
         return;
@@ -220,10 +226,12 @@ static void before_event(struct sw_watcher *w, const struct sw_offer *o, sw_time
     if (sw_is_register_row(&o->event) &&
         sw_row_compare(&view->registry, &view->arena, view->rules->schema, &o->event, now,
                        &f->change, &err) == SW_ACCEPTED &&
-        !is_bookkeeping(f, &o->event))
+        !is_bookkeeping(f, &o->event)) {
         note_row(f, &o->event, o->is_row ? SW_LINE_ROW((uint32_t)o->token) : 0);
-    else
+        w->compared = &f->change;
+    } else {
         f->change.entity = SW_ENTITIES;
+    }
 }
 
 static void after_event(struct sw_watcher *w, bool is_accepted)
@@ -253,7 +261,7 @@ struct sw_findings *sw_findings_new(struct sw_service *service,
 {
     struct sw_findings *f = sw_calloc(1, sizeof(*f));
 
-    f->watcher = (struct sw_watcher){before_event, after_event};
+    f->watcher = (struct sw_watcher){.before = before_event, .after = after_event};
     f->service = service;
     f->plan = plan;
     f->is_by_names = is_by_names;

@@ -134,6 +134,7 @@ static void before_event(struct sw_watcher *watcher, const struct sw_offer *o, s
     struct sw_watcher *findings = sw_findings_watcher(w->findings);
 
     findings->before(findings, o, now);
+    watcher->compared = findings->compared;
     if (!sw_findings_expect_repeat(w->findings) && !sw_str_is(o->event.type, SW_IMPORT_BEGIN))
         record_families(w);
 }
@@ -153,7 +154,8 @@ static int rehearse(void *uploads)
     struct sw_upload_job *job = all->current;
     struct sw_sealed_file file = {all, job->id, SW_PART_PREVIEW, STDOUT_FILENO, 0};
     const struct sw_engine *e = sw_service_engine(all->service);
-    struct witness witness = {{before_event, after_event}, .service = all->service};
+    struct witness witness = {{.before = before_event, .after = after_event},
+                              .service = all->service};
     struct sw_consequences found = {0};
     struct sw_findings *findings;
     struct sw_str entries;

@@ -412,7 +412,7 @@ const char *sw_correction_objection(struct sw_service *service, struct sw_str ev
 {
     static const struct sw_table_plan_totals no_plan;
     const struct sw_engine *e = sw_service_engine(service);
-    struct sw_str body =
+    const struct sw_str body =
         sw_arena_str(arena, sw_service_input_of(service, event, author, arena).body);
     const char *why = NULL;
     struct sw_envelope written, row;
@@ -420,9 +420,11 @@ const char *sw_correction_objection(struct sw_service *service, struct sw_str ev
     struct sw_err err;
 
     if (sw_envelope_read(arena, body, &written, &err) != SW_ACCEPTED ||
-        !sw_is_register_row(&written) ||
-        sw_registry_resolve(&e->registry, arena, e->rules->schema, &body, &err) != SW_ACCEPTED ||
-        body.n == 0 || sw_envelope_read(arena, body, &row, &err) != SW_ACCEPTED)
+        !sw_is_register_row(&written))
+        return NULL;
+    row = written;
+    if (sw_registry_resolve(&e->registry, arena, e->rules->schema, &row, &err) != SW_ACCEPTED ||
+        row.whole == NULL)
         return NULL;
     f = sw_findings_new(service, &no_plan, sw_json_is_true(written.whole, SW_BY_NAMES));
     if (sw_row_compare(&e->registry, arena, e->rules->schema, &row, sw_service_now(service),
