@@ -195,6 +195,10 @@ struct sw_str sw_row_retraction_of(const struct row *r, const struct sw_found_ve
     for (size_t i = 0; i < SW_COUNTOF(of_person); i++)
         copy_attribute(&w, &old, of_person[i]);
     sw_row_put_sender(r, &w);
+    if (is_refund) {
+        copy_attribute(&w, &r->env, SW_ROW_REFUND_NUMBER);
+        copy_attribute(&w, &r->env, SW_ROW_AMOUNTS);
+    }
     if (is_refund && r->env.subject.n > 0)
         sw_jw_member(&w, SW_ROW_REFUND_SUBJECT, r->env.subject);
     sw_jw_end(&w);

@@ -10,6 +10,9 @@
  * A table that voids a partial refund logs a note of that, and gives the amounts back to the bill.
  * The refund then stays void until that table's file is retracted.
  *
+ * A stored refund never changes. One with a number of its own is the same refund on any date, and
+ * another amount is refused.
+ *
  * Known limits: a partial refund stays deducted when a later table only lacks it. When its file is
  * retracted after the bill has come in a later one, it stays until that bill comes again. A bill
  * that another file has repeated keeps its whole amount when the void is retracted. */
@@ -159,6 +162,7 @@ static void note_refund(struct sw_engine *e, const struct sw_envelope *env,
     *f = (struct sw_row_refund){
         .event = ev->key,
         .id = sw_row_key_in(e, env, SW_ROW_REFUND_ID),
+        .number = sw_row_key_in(e, env, SW_ROW_REFUND_NUMBER),
         .bill = bill != 0 ? bill : ev->reverses,
         .holder = place->holder,
         .table = place->table,
@@ -348,8 +352,9 @@ static const struct sw_json *data_of(const struct row *r, const struct sw_event 
 static void add_bill(struct row *r, const struct row *of, const struct sw_event *bill, uint64_t key,
                      struct sw_str amounts, enum direction direction)
 {
-    static const char *const of_refund[] = {SW_ROW_REFUND,     SW_ROW_REFUND_ID, SW_ROW_AMOUNTS,
-                                            SW_NEEDS_ORIGINAL, SW_ROW_NUMBER,    SW_ROW_VOID};
+    static const char *const of_refund[] = {SW_ROW_REFUND,       SW_ROW_REFUND_ID, SW_ROW_AMOUNTS,
+                                            SW_NEEDS_ORIGINAL,   SW_ROW_NUMBER,    SW_ROW_VOID,
+                                            SW_ROW_REFUND_NUMBER};
     const sw_time at = sw_local_midnight(r->e, bill->day) + 2 * SW_SECOND * bill->moment;
     char time[SW_RFC3339_SIZE];
     struct row version = *of;
@@ -382,6 +387,24 @@ static const struct sw_row_refund *find_stored(const struct row *r, bool *is_id_
         *is_id_taken |= f->event == r->ev.key && is_stored(r->e, f);
     }
     return NULL;
+}
+
+/* Gives the row the id of a stored refund that has its number and another date, unless one has its
+ * own id. */
+static void adopt_stored_id(struct row *r)
+{
+    const uint64_t number = sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_NUMBER);
+    const struct sw_row_refund *f;
+    bool is_id_taken;
+
+    if (number == 0 || find_stored(r, &is_id_taken) != NULL)
+        return;
+    for (uint32_t n = 0; (f = refund_at(r->e, r->place.subject, n)) != NULL; n++) {
+        if (f->number == number && is_stored(r->e, f)) {
+            sw_row_set_id(r, SW_ROW_REFUND_ID, f->id);
+            return;
+        }
+    }
 }
 
 /* Plans a refund whose bill does not count, or returns false. One that a subscription has paired by
@@ -417,17 +440,36 @@ static void repeat(struct row *r, const struct sw_row_refund *stored)
         add_bill(r, &of, &bill, of.current.key, SW_STR(""), DEDUCT);
 }
 
+/* Checks whether the row has other amounts than a stored refund. If that has reversed a whole bill,
+ * this matters only if the row may leave a part of the bill. */
+static bool contradicts(const struct row *r, const struct sw_row_refund *stored)
+{
+    const struct sw_str amounts = sw_json_text(r->env.whole, SW_ROW_AMOUNTS);
+
+    if (stored->kind != SW_REFUND_PAIRED)
+        return !sw_str_eq(amounts_of(r->e, stored), amounts);
+    return r->current.state != SW_RECORD_LIVE &&
+           (sw_refund_kind_of(&r->env) == SW_REFUND_PART ||
+            sw_json_is_true(r->env.whole, SW_NEEDS_ORIGINAL)) &&
+           main_amount(r->ev.stream, amounts) < main_amount(r->ev.stream, amounts_of(r->e, stored));
+}
+
 /* Plans a refund that is stored already. Returns false if it reverses a whole row. */
 static bool plan_stored(struct row *r, const struct sw_row_refund *stored)
 {
+    if (contradicts(r, stored)) {
+        r->plan.conflict = stored->kind == SW_REFUND_PAIRED
+                               ? _("this refund has already retracted its whole bill; send what is "
+                                   "left as a bill with a new number")
+                               : _("this refund is stored with another amount; void it, and send "
+                                   "the new amount under a new number");
+        return true;
+    }
     if (is_void(r, stored))
         return true;
     if (stored->kind == SW_REFUND_PAIRED && r->current.state == SW_RECORD_LIVE)
         return false;
-    if (stored->kind != SW_REFUND_PAIRED &&
-        !sw_str_eq(amounts_of(r->e, stored), sw_json_text(r->env.whole, SW_ROW_AMOUNTS)))
-        r->plan.conflict = _("a refund with this number and date is stored with another amount");
-    else if (r->origin == ROW_OF_FILE)
+    if (r->origin == ROW_OF_FILE)
         repeat(r, stored);
     return true;
 }
@@ -467,10 +509,12 @@ bool sw_row_plan_refund(struct row *r)
     const enum sw_refund_kind kind = sw_refund_kind_of(&r->env);
     const struct sw_row_refund *stored;
     struct sw_event bill;
-    struct row of = *r;
+    struct row of;
     int64_t fen, whole = 0;
     bool is_id_taken;
 
+    adopt_stored_id(r);
+    of = *r;
     if (kind == SW_REFUND_NONE && sw_row_key_in(r->e, &r->env, SW_ROW_REFUND_ID) != 0) {
         plan_void(r);
         return true;

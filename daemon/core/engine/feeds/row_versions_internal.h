@@ -44,6 +44,7 @@ struct sw_row_version {
 /* A logged refund. All of its numbers are event keys. */
 struct sw_row_refund {
     uint64_t event, id; /* see SW_ROW_REFUND_ID */
+    uint64_t number;    /* see SW_ROW_REFUND_NUMBER; or 0 */
     uint64_t bill;      /* the number or row that it names; its own number if it names none */
     uint64_t taken_by;  /* the row from which an unnamed one is deducted, or 0 */
     uint32_t holder;    /* SW_NONE while it is pending */

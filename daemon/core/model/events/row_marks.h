@@ -13,6 +13,8 @@
 #define SW_ROW_REFUND "refund"
 /* Of a refund: an id that, unlike the event's, does not depend on the other rows of its table. */
 #define SW_ROW_REFUND_ID "refundid"
+/* Of a refund that names its bill and has another number: such an id, but for any date. */
+#define SW_ROW_REFUND_NUMBER "refundnumber"
 /* A boolean: the table has valid rows of several people under this row's number. */
 #define SW_ROW_SHARED "rowshared"
 

@@ -39,7 +39,7 @@ struct row {
     uint64_t person;               /* a hash of whom the row is about */
     struct sw_str amounts;         /* see SW_ROW_AMOUNTS */
     enum sw_refund_kind refund;
-    char refund_id[TABLE_ID_SIZE];
+    char refund_id[TABLE_ID_SIZE], refund_number[TABLE_ID_SIZE];
     struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
 };
 
@@ -430,6 +430,18 @@ static void read_amounts(struct row *r, struct table_bill *b)
     sw_buf_free(&all);
 }
 
+/* Checks whether the row names an earlier one, and has another key than that. */
+static bool names_another_row(const struct row *r)
+{
+    struct row unnamed = *r;
+
+    if (r->reverses[0] == '\0')
+        return false;
+    unnamed.reverses[0] = '\0';
+    read_key(&unnamed);
+    return strcmp(unnamed.key, r->reverses) != 0;
+}
+
 /* Sets a refund's own id. Several refunds may have the number of their bill, so the time counts. */
 static void identify_refund(struct row *r)
 {
@@ -440,6 +452,11 @@ static void identify_refund(struct row *r)
     if (r->l->n_keys == 0)
         sw_buf_str(&text, r->amounts);
     put_id(r, sw_buf_view(&text), r->refund_id);
+    if (names_another_row(r)) {
+        sw_buf_clear(&text);
+        sw_buf_printf(&text, "refund number %s %llx", r->key, (unsigned long long)r->person);
+        put_id(r, sw_buf_view(&text), r->refund_number);
+    }
     sw_buf_free(&text);
 }
 
@@ -602,6 +619,8 @@ static void put_reversal(const struct row *r, struct sw_jw *w)
         sw_jw_member_int(w, SW_ROW_BILL_DAY, bill_day);
     if (r->refund_id[0] != '\0')
         sw_jw_member(w, SW_ROW_REFUND_ID, sw_str(r->refund_id));
+    if (r->refund_number[0] != '\0')
+        sw_jw_member(w, SW_ROW_REFUND_NUMBER, sw_str(r->refund_number));
     if (r->amounts.n > 0 && (r->is_void || r->refund != SW_REFUND_NONE))
         sw_jw_member(w, SW_ROW_AMOUNTS, r->amounts);
     sw_jw_flag(w, SW_ROW_VOID, r->is_void);

@@ -5,7 +5,7 @@
 cd "$work" || exit 1
 
 clock_at "2026-12-15 10:00"
-start_county 16
+start_county 20
 layout() { # layout FEED MESSAGES [AMOUNT'S PATHS]
     printf '%s\n' "feed: $1" "event: medical.bill" "messages: $2" "subject: {idno: who}" "time: day" "key: [no]" \
         "cancelled: [{header: state, is: [void]}]" "fields: {self_paid: {header: ${3:-paid}}}" >"rules/feeds/$1.yaml"
@@ -59,4 +59,30 @@ shouwang rules reload >>setup.log 2>&1
 for feed in clinic pharmacy; do shouwang event retry --feed $feed >>setup.log 2>&1; done
 is "$(costs 13 14 15)" "7500 7600 7700" "a retried message keeps its place in the order of arrival"
 is "$(costs 16)" 0 "a short cancellation needs no number, and a repeat does not undo it"
+
+# ---- refunds that are sent again with other values -----------------------------------------------
+layout clinic '{sequence: n}'
+printf '%s\n' "reverses: of" "refunds: true" >>rules/feeds/clinic.yaml
+shouwang rules reload >>setup.log 2>&1
+refund() { # refund KEY BILL PERSON YUAN DAY [STATE]
+    bill 0 "$1" "$3" "-$4" "${6:-}" | sed "s/2026-12-08\"/2026-12-$5\",\"of\":\"$2\"/"
+}
+{
+    bill 0 O 17 900 && refund O1 O 17 100 09 && refund O1 O 17 100 10
+    refund P1 P 18 100 09 && refund P1 P 18 100 10 && bill 0 P 18 900
+    bill 0 Q 19 900 && refund Q Q 19 100 09 && refund Q Q 19 100 10
+} | send >/dev/null
+is "$(costs 17 18)" "800 800" "a refund whose date is corrected is deducted once, before or after its bill"
+is "$(costs 19)" 700 "two refunds may have the number of their bill"
+stop_daemon KILL 2>/dev/null
+start_daemon >/dev/null
+like "$(refund O1 O 17 50 11 | send) $(costs 17)" "1 refused 800" "another amount is refused on any date"
+refund O1 O 17 100 12 void | send >/dev/null
+is "$(costs 17)" 900 "a void may have another date than its refund"
+like "$(refund O1 O 17 50 09 | send)" "1 refused" "a new amount under the voided number is no repeat"
+refund O2 O 17 50 09 | send >/dev/null
+is "$(costs 17)" 850 "it counts under a new number"
+{ bill 0 R 20 800 && bill 0 R 20 900 && refund R1 R 20 900 09; } | send >/dev/null
+like "$(refund R1 R 20 900 10 | send) $(costs 20)" "1 known already, 0 refused 0" "a whole refund is repeated"
+like "$(refund R1 R 20 90 09 | send)" "1 refused" "and is listed if it turns out to be partial"
 done_testing
