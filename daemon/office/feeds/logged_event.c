@@ -99,6 +99,7 @@ static struct sw_str bare_id(struct sw_str subject)
 struct search {
     struct sw_str kind; /* such as "person/", or empty for any */
     struct sw_str id;
+    struct sw_str by_number; /* the subject that has this person's identity number, or empty */
     bool is_found;
 };
 
@@ -108,6 +109,8 @@ static bool is_about(const struct sw_json *event, const struct search *s)
     static const char *const kinds[] = {"person", "household"};
     const struct sw_str subject = sw_json_text(event, "subject");
 
+    if (s->by_number.n > 0 && sw_str_eq(subject, s->by_number))
+        return true;
     for (size_t i = 0; i < SW_COUNTOF(kinds); i++) {
         if ((s->kind.n == 0 || sw_str_is(sw_str_sub(s->kind, 0, s->kind.n - 1), kinds[i])) &&
             sw_str_eq(id_of(event, kinds[i]), s->id))
@@ -162,6 +165,23 @@ static bool offer_batch(struct sw_listing *l, int64_t *seq, sw_time since)
     return n == BATCH_ROWS && l->err.code == SW_OK;
 }
 
+/* Returns the subject by which departments name the person who is sought, or an empty text. */
+static struct sw_str subject_by_number(struct sw_call *call, const struct search *s)
+{
+    const struct sw_registry *r;
+    uint32_t person;
+
+    if (s->id.n == 0 || (s->kind.n > 0 && !sw_str_is(s->kind, "person/")) ||
+        sw_call_engine(call) == NULL)
+        return SW_STR("");
+    r = sw_call_registry(call);
+    person = sw_registry_person(r, s->id);
+    if (person == SW_NONE || r->person[person].idno == SW_NONE)
+        return SW_STR("");
+    return sw_arena_printf(&call->arena, "person-idno/%.*s",
+                           SW_STR_ARG(sw_intern_text(&r->idno, r->person[person].idno)));
+}
+
 static void each_event(struct sw_listing *l)
 {
     const struct sw_filter_value day = sw_listing_filter(l, "since");
@@ -174,6 +194,7 @@ static void each_event(struct sw_listing *l)
     sw_time since = day.text.n > 0 ? day.number * 86400 * SW_SECOND : 0;
 
     since -= sw_local_utc_offset(since) * SW_SECOND;
+    search.by_number = subject_by_number(l->context, &search);
     l->shared = &search;
     while (offer_batch(l, &seq, since))
         continue;

@@ -85,4 +85,7 @@ is "$(costs 17)" 850 "it counts under a new number"
 { bill 0 R 20 800 && bill 0 R 20 900 && refund R1 R 20 900 09; } | send >/dev/null
 like "$(refund R1 R 20 900 10 | send) $(costs 20)" "1 known already, 0 refused 0" "a whole refund is repeated"
 like "$(refund R1 R 20 90 09 | send)" "1 refused" "and is listed if it turns out to be partial"
+
+is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
+    "a person's events include those that came under the identity number"
 done_testing
