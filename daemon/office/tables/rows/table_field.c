@@ -219,6 +219,12 @@ bool table_field(struct table_sheet *t, size_t column, struct sw_json *out)
     }
     if (table_value(&t->row_arena, t->layout, &c, cell, out, &why))
         return true;
+    if (c.n_terms > 0 && is_filled(t, column)) {
+        const struct sw_err of_sum = why;
+
+        sw_fail(&why, SW_EINVALID, _("%s (in yuan, with other columns added or subtracted)"),
+                of_sum.text);
+    }
     report_fault(t, column, &why);
     return false;
 }

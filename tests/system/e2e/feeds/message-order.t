@@ -88,4 +88,7 @@ like "$(refund R1 R 20 90 09 | send)" "1 refused" "and is listed if it turns out
 
 is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
     "a person's events include those that came under the identity number"
+layout pharmacy '{}' 'paid, subtract: [fund]'
+shouwang rules reload >>setup.log 2>&1
+like "$(bill 0 S 1 '10,"fund":30' | send pharmacy)" '"-20" (in yuan, with other columns' "a refused difference is not taken for its first column"
 done_testing
