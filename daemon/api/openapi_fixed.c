@@ -24,7 +24,9 @@ void sw_openapi_put_intake(struct sw_jw *w)
     PUT_JSON(w, "/events/last", {"get": {
         "operationId": "eventsLast", "tags": ["intake"], "security": [{"feed": []}],
         "summary": "Ask which events have to be sent again",
-        "parameters": [{"name": "source", "in": "query", "schema": {"type": "string"}}],
+        "parameters": [{"name": "source", "in": "query", "schema": {"type": "string"}},
+            {"name": "publisher", "in": "query", "schema": {"type": "string"},
+                "description": "The counter whose numbers are missing; by default the source."}],
         "responses": {
             "200": {"description": "OK", "content": {
                 "application/json": {"schema": {"$ref": "#/components/schemas/IntakePosition"}}}},

@@ -493,6 +493,7 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
     const struct sw_engine *e = sw_service_engine(endpoint->conf.service);
     sw_time restored = sw_engine_restored(e).at;
     struct sw_buf source = {0};
+    struct sw_buf publisher = {0};
     struct sw_buf out = {0};
     struct sw_jw w = {.out = &out};
 
@@ -500,18 +501,22 @@ static void on_last(void *ctx, struct sw_exchange *x, const struct sw_http_incom
         return;
     if (!sw_query_get(in->query, "source", &source))
         sw_buf_str(&source, feed->source);
+    if (!sw_query_get(in->query, "publisher", &publisher))
+        sw_buf_str(&publisher, sw_buf_view(&source));
     if (sw_feed_has_source(feed, sw_buf_view(&source))) {
         sw_jw_object(&w);
         sw_jw_member(&w, "feed", feed->name);
         sw_jw_member(&w, "source", feed->source);
         put_restore(&w, restored, sw_engine_resend_from(e));
-        sw_jw_member(&w, "missing",
-                     sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&source)));
+        sw_jw_member(
+            &w, "missing",
+            sw_service_missing(endpoint->conf.service, feed->name, sw_buf_view(&publisher)));
         sw_events_send_object(x, 200, &w);
     } else {
         sw_events_send_problem(x, 403,
                                _("this source is not yours; ask without one to learn which is"));
     }
+    sw_buf_free(&publisher);
     sw_buf_free(&source);
 }
 

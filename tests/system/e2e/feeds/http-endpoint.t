@@ -151,6 +151,8 @@ like "$(shouwang event show "$(items event rejected --feed 气象局 --limit 1 |
 last() { curl -s -H 'Authorization: Bearer yibao' "$url/last?source=$1" | jq -rc "$2"; }
 for n in 1 3; do bill s$n outpatient ",\"sequence\":\"$n\""; done | batch | post yibao >/dev/null
 is "$(last yibao '[.restored, .missing]') $(last qixiang .status)" '[null,"2,4-"] 403' "a feed learns what is missing of its own"
+bill s5 outpatient ',"sequence":"2","publisher":"ward"' | post yibao >/dev/null
+is "$(last 'yibao&publisher=ward' .missing)" 1,3- "also of a counter with another name"
 shouwang db backup "$work/backup.db" >"$work/backup.log" 2>&1
 bill lost | post yibao >/dev/null
 answered=$(date +%s)
