@@ -64,7 +64,7 @@ void sw_batch_free(struct batch *b)
 static bool has_rows(const struct batch *b)
 {
     return b->inputs.n + b->outbox.n + b->rejected.n + b->identities.n > 0 ||
-           b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates;
+           b->fx.persisted.n > 0 || b->purges || b->has_gaps || b->rotates || b->merges_journals;
 }
 
 /* Checks whether the sender of every input in the batch has said that more follow (sw_offer.more).
@@ -109,7 +109,7 @@ static void recycle_batch(struct sw_service *p, struct batch *b)
     b->bundles.n = b->activations.n = b->gaps.n = b->evaluated.n = b->identities.n = 0;
     b->reserves = false;
     b->fills_until = 0;
-    b->purges = b->has_gaps = b->rotates = false;
+    b->purges = b->has_gaps = b->rotates = b->merges_journals = false;
     b->next = p->spare;
     p->spare = b;
 }
@@ -170,6 +170,7 @@ void sw_service_flush(struct sw_service *p)
         .gaps = {b->gaps.at, b->gaps.n},
         .identities = {b->identities.at, b->identities.n},
         .new_key = b->rotates ? &b->new_key : NULL,
+        .merges_journals = b->merges_journals,
     };
     p->handed_pos = b->commit.new_pos;
     p->with_writer++;

@@ -57,6 +57,7 @@ struct batch {
     bool purges;
     bool rotates; /* this commit rotates the database to `new_key` */
     struct sw_cipher_key new_key;
+    bool merges_journals;
     SW_ROWS(struct sw_activation) activations;
     /* The rows to store that list, for each sender that numbers its events, the sequence numbers
      * that have not arrived. They are filled in just before the commit. */

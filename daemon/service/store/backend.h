@@ -201,6 +201,7 @@ struct sw_commit {
     /* a key that sw_key_file_extend() has added to the key file, or NULL. The database gets a new
      * data key, and from this commit on only a key file with this key opens it. */
     const struct sw_cipher_key *new_key;
+    bool merges_journals; /* into their tables, as an erasure would; see sql/persisted.c */
 };
 
 /* The identity and position of a database, returned to the process that becomes its owner. */

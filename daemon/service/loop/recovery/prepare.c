@@ -204,6 +204,14 @@ static bool start_child(struct sw_service *p)
     return sw_subprocess_start(&w->child, (struct sw_process){run_child, .out = w->fd});
 }
 
+/* An erasure needs empty journals. Merging them now keeps that work, and the writing of its pages,
+ * out of the stop. */
+static void merge_journals(struct sw_service *p)
+{
+    p->open->merges_journals = true;
+    sw_service_flush(p);
+}
+
 bool sw_service_wants_preparation(const struct sw_service *p)
 {
     return p->preparation.stage == PREPARATION_IDLE &&
@@ -229,6 +237,8 @@ void sw_service_start_preparation(struct sw_service *p)
             end(p, sw_prepare(&p->conf, x, w->fd, &err) == SW_OK);
         else if (!start_child(p))
             end(p, false);
+        else if (w->erases)
+            merge_journals(p);
     }
     sw_erasure_free(x);
 }

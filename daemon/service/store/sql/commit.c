@@ -422,7 +422,7 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
         s->rejected = -1;
     if (rc == SW_OK && c->rejected.n > 0)
         rc = trim_rejected(s, c->rejected.n, err);
-    if (rc == SW_OK && c->erasure != NULL)
+    if (rc == SW_OK && (c->erasure != NULL || c->merges_journals))
         rc = sw_store_merge_journals(db, err);
     EACH(rc, db, c->bundles, add_bundle, err);
     if (rc == SW_OK && c->erasure != NULL) {
