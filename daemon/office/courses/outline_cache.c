@@ -33,7 +33,8 @@ struct sw_outline_cache {
     struct sw_buf zone; /* the name of the time zone whose months the outlines have */
     struct sw_subprocess worker;
     bool was_empty; /* when the worker started */
-    bool has_read;  /* a worker has ended since the clearing */
+    /* The number of cases at the start of the last worker, and of the last one that has ended. */
+    uint32_t cases_begun, cases_read;
     /* The log's position when the worker last started, or -1 if it has not since the clearing;
      * and the time of that start or of the clearing. Times are monotonic. */
     int64_t read_pos;
@@ -153,7 +154,7 @@ static void on_done(void *ctx)
     else if (cache->was_empty && cache->outlines.read.step > 0)
         sw_log(SW_LOG_INFO, "reports", "the reports have read the stored steps", "steps=%lld",
                (long long)cache->outlines.read.step);
-    cache->has_read = true;
+    cache->cases_read = cache->cases_begun;
     sw_subprocess_stop(&cache->worker);
 }
 
@@ -194,6 +195,7 @@ void sw_outline_cache_update(struct sw_outline_cache *cache)
     if (!is_update_due(cache, now))
         return;
     cache->was_empty = cache->outlines.read.step == 0;
+    cache->cases_begun = sw_case_count(sw_service_engine(cache->api->service));
     cache->read_pos = counts.pos;
     cache->read_at = now;
     cache->worker = (struct sw_subprocess){
@@ -207,14 +209,16 @@ void sw_outline_cache_clear(struct sw_outline_cache *cache)
 {
     sw_subprocess_stop_and_wait(&cache->worker);
     sw_outlines_free(&cache->outlines);
-    cache->has_read = false;
+    cache->cases_read = 0;
     cache->read_pos = -1;
     cache->read_at = sw_monotonic();
 }
 
 bool sw_outline_cache_is_cold(const struct sw_outline_cache *cache)
 {
-    return !cache->has_read && sw_case_count(sw_service_engine(cache->api->service)) > FEW_CASES;
+    const uint32_t all = sw_case_count(sw_service_engine(cache->api->service));
+
+    return all > cache->cases_read + FEW_CASES && all / 2 > cache->cases_read;
 }
 
 void sw_outline_cache_free(struct sw_outline_cache *cache)

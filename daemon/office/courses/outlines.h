@@ -158,7 +158,7 @@ struct sw_outline_cache *sw_outline_cache_new(struct sw_api *api);
 void sw_outline_cache_update(struct sw_outline_cache *cache);
 /* Stops reading, and empties the cache. An erasure or a retention purge requires that. */
 void sw_outline_cache_clear(struct sw_outline_cache *cache);
-/* Checks whether a call would have to wait for the first reading of many cases. */
+/* Checks whether a call would have to wait for the reading of most cases of a large county. */
 bool sw_outline_cache_is_cold(const struct sw_outline_cache *cache);
 /* Frees the cache. */
 void sw_outline_cache_free(struct sw_outline_cache *cache);
