@@ -22,6 +22,22 @@ static void add_workload(const struct sw_engine *e, uint32_t household, struct w
     }
 }
 
+/* Adds the households of a village, unless a held case has settled the matter. */
+static void add_village(const struct sw_engine *e, uint32_t area, struct workload *w)
+{
+    enum { AHEAD = 4 }; /* most of the time would be spent waiting for histories in memory */
+    const struct sw_household *all = e->registry.household;
+    uint32_t soon = e->registry.area[area].first_household;
+    uint32_t fetched = 0;
+
+    for (uint32_t h = soon; h != SW_NONE && !w->has_held_case; h = all[h].next_in_area) {
+        for (; soon != SW_NONE && fetched <= AHEAD; soon = all[soon].next_in_area, fetched++)
+            sw_history_prefetch(&all[soon].history);
+        add_workload(e, h, w);
+        fetched--;
+    }
+}
+
 static bool is_village_of(const struct sw_engine *e, uint32_t area, uint32_t township)
 {
     const uint32_t first = e->registry.area[area].first_household;
@@ -41,9 +57,7 @@ static struct sw_visit_capacity capacity_of(const struct sw_engine *e, uint32_t 
         if (!is_village_of(e, area, township))
             continue;
         capacity.n_villages++;
-        for (uint32_t h = e->registry.area[area].first_household; h != SW_NONE && !w.has_held_case;
-             h = e->registry.household[h].next_in_area)
-            add_workload(e, h, &w);
+        add_village(e, area, &w);
     }
     taken = w.this_week[BY_ALERT] > w.last_week[BY_ALERT] ? w.this_week[BY_ALERT]
                                                           : w.last_week[BY_ALERT];

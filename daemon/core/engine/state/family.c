@@ -12,8 +12,9 @@ enum { TAIL_CHARACTERS = 4 };
 /* ---- the cache of a view -------------------------------------------------------------------- */
 
 /* Naming one family scans its village, so a whole list would take quadratic time. Once a view has
- * scanned a village a few times, it links the households that share a trait into rings. */
-enum { SCANS_BEFORE_LINKING = 6 };
+ * scanned a village a few times, it links the households that share a trait into rings. A scan that
+ * the search index does not serve reads every history, and counts several times. */
+enum { SCANS_BEFORE_LINKING = 48, UNINDEXED_SCAN = 8 };
 enum trait { SAME_HEAD, SAME_TAIL, TRAITS };
 
 struct sw_lookalikes {
@@ -63,13 +64,17 @@ static void link_village(const struct sw_engine *e, uint32_t village, enum trait
 static void count_scan(const struct sw_engine *e, uint32_t village)
 {
     struct sw_lookalikes *cache = e->lookalikes;
+    const uint8_t weight =
+        sw_search_index_count(e->search) > sw_household_count(e) / 2 ? 1 : UNINDEXED_SCAN;
 
     if (cache == NULL || village == SW_NONE || e->registry.area[village].first_child != SW_NONE)
         return;
     if (cache->scans == NULL)
         cache->scans = sw_calloc(sw_area_count(e), 1);
-    if (cache->scans[village] < SCANS_BEFORE_LINKING &&
-        ++cache->scans[village] == SCANS_BEFORE_LINKING) {
+    if (cache->scans[village] >= SCANS_BEFORE_LINKING)
+        return;
+    cache->scans[village] += weight;
+    if (cache->scans[village] >= SCANS_BEFORE_LINKING) {
         link_village(e, village, SAME_HEAD);
         link_village(e, village, SAME_TAIL);
     }
