@@ -25,8 +25,8 @@ static void end_record(struct sw_record_reader *r, struct sw_outline_record *rec
 
 /* ---- what a step says --------------------------------------------------------------------- */
 
-/* Returns what stands in a step's data between the first `opening` and the next quotation mark.
- * Most steps have long evidence, of which no figure needs anything, so only alerts are parsed. */
+/* Returns the text in a step's data between the first `opening` and the next quotation mark.
+ * Most steps have long evidence, which no figure needs, so only alerts are parsed. */
 static struct sw_str text_after(struct sw_str data, const char *opening)
 {
     struct sw_str value = SW_STR("");

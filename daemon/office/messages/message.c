@@ -139,7 +139,7 @@ static struct sw_sort_key newest_first(const struct sw_listing *l, const void *i
     return SW_SORT_KEY(-input, -number);
 }
 
-/* What the filter "to" stands for. */
+/* The two readings of the filter "to". */
 struct receiver {
     struct sw_str stored;  /* the pseudonym of a phone, or else the text as it was typed */
     struct sw_str as_name; /* the pseudonym of a member of staff with that name */

@@ -1,4 +1,4 @@
-/* forecast.h - turns a copy of the engine into a forecast, which nobody stores. */
+/* forecast.h - turns a copy of the engine into a forecast, which is never stored. */
 #ifndef ENGINE_STATE_FORECAST_H
 #define ENGINE_STATE_FORECAST_H
 

@@ -96,7 +96,7 @@ static const char *const format_7[] = {
     "ALTER TABLE message ADD COLUMN area TEXT;", "ALTER TABLE message ADD COLUMN rule TEXT;", NULL};
 
 static const char *const format_8[] = {
-    /* What `message list --to` reads in place of whole tables. Both grow only at their ends. */
+    /* `message list --to` reads these in place of whole tables. Both grow only at their ends. */
     "CREATE INDEX message_receiver ON message(id, receiver);",
     "CREATE INDEX step_message ON step(id) WHERE kind = 'message';",
     /* No query uses it. */
