@@ -21,11 +21,16 @@ static struct sw_str phone_of(const struct sw_engine *e, uint32_t cadre)
 }
 
 /* Returns the text that asks the sender to confirm a report about the household. */
-static struct sw_str offer_text(struct sw_engine *e, uint32_t household)
+static struct sw_str offer_text(struct sw_engine *e, uint32_t cadre, uint32_t household)
 {
+    const struct sw_case charge = sw_household_charge(e, household);
+    const bool is_own =
+        sw_is_same_person(e, charge.owner, cadre) || sw_is_same_person(e, charge.acting, cadre);
+
     return sw_again_text(e, sw_family_name(e, household),
-                         sw_arena_printf(&e->arena, "%.*s这户不在您名下",
-                                         SW_STR_ARG(sw_place_name(e, household, false))),
+                         sw_arena_printf(&e->arena, "%.*s这户%s",
+                                         SW_STR_ARG(sw_place_name(e, household, false)),
+                                         is_own ? "没有请您答复的预警" : "不在您名下"),
                          SW_STR("要上报他家有困难，请回“上报”"));
 }
 
@@ -52,7 +57,7 @@ void sw_reply_set_aside(struct sw_engine *e, uint32_t cadre, struct sw_str text,
         advice = "有同名的户，要上报请回“户号”加后四位";
     sw_reply_respond_about_other(e, phone,
                                  listed == NULL ? sw_list_full_text(e)
-                                 : offers       ? offer_text(e, m->household)
+                                 : offers       ? offer_text(e, cadre, m->household)
                                                 : sw_forwarded_text(e, advice));
 }
 

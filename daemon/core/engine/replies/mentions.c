@@ -1,6 +1,7 @@
 /* mentions.c - finds the families that a reply names: the sender's own cases, and other registered
  * households. Only a case number, a head's full name or a household number names a family. */
 #include "base/text/utf8.h"
+#include "core/engine/cases/asking.h"
 #include "core/engine/replies/replies_internal.h"
 #include "core/engine/state/signature.h"
 #include <ctype.h>
@@ -52,6 +53,17 @@ static void add_case(struct scan *c, uint32_t index)
         *SW_ADD(c->cases) = index;
 }
 
+/* Checks whether the sender has to visit for the case's alert. The pages show that at once, while
+ * the text may still wait for the morning or to be bundled. */
+static bool is_senders_visit(const struct scan *c, uint32_t index)
+{
+    const struct sw_case *k = sw_case_at(c->e, index);
+
+    return k->acting != SW_NONE && c->e->registry.cadre[k->acting].phone == c->phone &&
+           sw_case_is_unanswered(c->e, k) && !sw_case_is_asking(c->e, k) &&
+           !sw_is_held(c->e, index) && sw_may_answer(c->e, index, c->phone);
+}
+
 /* Collects one case for each of the sender's families. Those that the reply numbers come first,
  * then the open ones, and then those that have just ended. */
 static void find_cases(struct scan *c)
@@ -64,6 +76,10 @@ static void find_cases(struct scan *c)
     c->numbered = c->cases.n;
     for (uint32_t i = 0; i < c->open.waiting + c->open.others; i++)
         add_case(c, c->open.index[i]);
+    for (uint32_t i = 0; i < sw_open_count(c->e); i++) {
+        if (is_senders_visit(c, sw_open_index(c->e, i)))
+            add_case(c, sw_open_index(c->e, i));
+    }
     for (uint32_t i = 0; i < c->open.n_recent; i++) {
         if (sw_may_answer(c->e, c->open.recent[i], c->phone))
             add_case(c, c->open.recent[i]);
