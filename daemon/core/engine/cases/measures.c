@@ -10,6 +10,8 @@
 /* A date of delivery more than this many days before the case opened is taken for a typing error.
  */
 enum { EARLIEST_DAYS = 365 };
+/* An amount can be corrected until this many days after it was recorded. */
+enum { CORRECTION_DAYS = 1 };
 
 /* The time at which a form was filled in may be late by this much. */
 #define FORM_TIME_ERROR (60 * SW_SECOND)
@@ -103,9 +105,53 @@ bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
     return true;
 }
 
+bool sw_words_correct_measure(const struct sw_engine *e, struct sw_str words)
+{
+    const struct sw_yaml *list = sw_yaml_get(e->rules->workflow->measure_words, "corrects");
+
+    for (const struct sw_yaml *w = list == NULL ? NULL : list->first; w != NULL; w = w->next) {
+        if (sw_text_has(words, w->text))
+            return true;
+    }
+    return false;
+}
+
+/* Checks whether the report gives an amount, and says that it corrects an earlier one. Without such
+ * a word it is a further payment, as for a second child. */
+static bool is_correction(const struct sw_engine *e, const struct sw_act *a)
+{
+    return a->amount > 0 && listed(e, a) != NULL &&
+           (sw_words_correct_measure(e, a->note) || sw_words_correct_measure(e, a->reason));
+}
+
+/* Finds the newest record since the case opened of the measure that the action corrects. Returns
+ * false if there is none, or if the action is no correction. */
+static bool find_corrected(const struct sw_engine *e, const struct sw_case *c,
+                           const struct sw_act *a, struct sw_records *found)
+{
+    bool is_found = false;
+
+    if (sw_is_area(c->subject) || !is_correction(e, a))
+        return false;
+    for (struct sw_records r =
+             sw_records_of(e, c->subject, e->rules->measure, sw_local_day(e, c->opened));
+         sw_records_next(&r);) {
+        if (sw_str_eq(sw_record_text(r.stream, r.value, "kind"), listed(e, a)->name)) {
+            *found = r;
+            is_found = true;
+        }
+    }
+    return is_found;
+}
+
 struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
+    struct sw_records old;
+
+    /* The corrected record is dated today, and would pass for help with any trouble since. */
+    if (find_corrected(e, c, a, &old) && e->today - old.day > CORRECTION_DAYS)
+        return SW_STR("金额只能在记下的第二天之内更正");
     if (a->delivered > e->today)
         return SW_STR("到户日期不能晚于今天，请落实以后再记");
     if (a->delivered != 0 && a->delivered < sw_local_day(e, c->opened) - EARLIEST_DAYS)
@@ -140,7 +186,7 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
     return sw_buf_move(&out, &e->arena);
 }
 
-/* ---- one measure, reported by form and by text ---------------------------------------------- */
+/* ---- one measure, corrected or reported by form and by text --------------------------------- */
 
 enum route { BY_FORM, BY_TEXT, BY_BOTH };
 
@@ -206,6 +252,30 @@ static bool absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_
     return false;
 }
 
+/* Removes the record that the action corrects, and keeps its day of delivery in *a. Returns false
+ * if there is none that was reported on this case. */
+static bool absorb_corrected(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+{
+    struct sw_records old;
+    struct sw_value delivered;
+
+    if (!find_corrected(e, c, a, &old))
+        return false;
+    delivered = sw_record_value(old.stream, old.value, "delivered", SW_KDATE);
+    if (!retract_if_by(e, c, &old, BY_FORM) && !retract_if_by(e, c, &old, BY_TEXT) &&
+        !retract_if_by(e, c, &old, BY_BOTH))
+        return false;
+    if (a->delivered == 0)
+        a->delivered = delivered.kind == SW_KDATE ? (sw_day)delivered.i : old.day;
+    return true;
+}
+
+/* Removes the earlier record of the measure that the action corrects or reports again. */
+static bool absorb_earlier(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+{
+    return absorb_corrected(e, c, a) || absorb_twin(e, c, a);
+}
+
 static void record(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
                    enum route route)
 {
@@ -220,7 +290,7 @@ void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     const struct sw_workflow_measure *m = listed(e, a);
     const struct sw_case *c = sw_case_at(e, index);
     struct sw_act whole = *a;
-    const bool has_twin = absorb_twin(e, c, &whole);
+    const bool has_twin = absorb_earlier(e, c, &whole);
 
     if (m == NULL)
         sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(a->measure));
@@ -236,7 +306,7 @@ bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_ac
     const bool may_move_case = sw_measure_has_reason(a) && !sw_case_is_helping(e, c);
     struct sw_act whole = *a;
 
-    if (may_move_case || !absorb_twin(e, c, &whole))
+    if (may_move_case || !absorb_earlier(e, c, &whole))
         return false;
     sw_step_by(e, index, STEP_MEASURE_DETAILS, sw_cadre_id(e, a->by),
                sw_measure_text(e, c, &whole));

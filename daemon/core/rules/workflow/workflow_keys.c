@@ -129,6 +129,8 @@ static const struct sw_key measure_word_keys[] = {
     {"awaited", N_("words that say that a measure has not arrived"), WORDS},
     {"doubtful", N_("words that may say so, unless they are in a reason or it has arrived"), WORDS},
     {"arrived", N_("words that say that a measure has arrived"), WORDS},
+    {"corrects", N_("words that say that an amount replaces the one reported before"),
+     SW_LIST(SW_FILLED_TO(LABEL_MAX))},
     {"except", N_("phrases within which the other words do not count"), WORDS},
 };
 static const struct sw_keys measure_words = {SW_TABLE("measure_words", measure_word_keys)};

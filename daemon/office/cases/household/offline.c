@@ -8,6 +8,7 @@
 #include "core/engine/benefits/claims.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/asking.h"
+#include "core/engine/cases/monitoring/procedure.h"
 #include "core/engine/viewer/viewer_cases.h"
 #include "office/cases/cases_internal.h"
 
@@ -292,7 +293,8 @@ enum sw_status sw_offline_answer(struct sw_call *call, int64_t number, const str
 
     a->number = number;
     call->context = a;
-    if (status == SW_STATUS_OK && event == ON_MEASURE && call->offline.is_stored)
+    if (status == SW_STATUS_OK && event == ON_MEASURE && call->offline.is_stored &&
+        !sw_words_correct_measure(sw_call_engine(call), sw_json_text(data, "reason")))
         sw_call_then(call, note_if_completed);
     if (status == SW_STATUS_OK && is_copy(call, number, data)) {
         sw_call_catch_refusal(call, &a->refusal);

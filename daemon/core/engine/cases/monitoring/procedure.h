@@ -50,6 +50,8 @@ bool sw_case_is_helping(const struct sw_engine *e, const struct sw_case *c);
 /* Takes the household's case from such a state back to the one that awaits a measure, and asks its
  * owner for one, unless that is the cadre `by`. Does nothing in any other state. */
 void sw_case_owe_help(struct sw_engine *e, uint32_t household, uint32_t by);
+/* Checks whether the words beside a measure say that it replaces the one reported before. */
+bool sw_words_correct_measure(const struct sw_engine *e, struct sw_str words);
 /* Returns a refusal if the reported measure has an impossible date, or if it does not fit the
  * case's causes and lacks the reason that the workflow then requires. */
 struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
