@@ -233,12 +233,6 @@ struct sw_str sw_row_removal(const struct sw_engine *e, struct sw_str source, ui
                                              : SW_STR("");
 }
 
-struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
-                                struct sw_arena *arena)
-{
-    return sw_row_removal(e, source, version, false, arena);
-}
-
 /* ---- comparing ---------------------------------------------------------------------------- */
 
 struct row sw_row_against(const struct row *r, uint64_t key)

@@ -438,3 +438,9 @@ bool sw_reversal_has_missed(const struct sw_engine *e, struct sw_str event, int6
     }
     return false;
 }
+
+struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
+                                struct sw_arena *arena)
+{
+    return sw_row_removal(e, source, version, false, arena);
+}
