@@ -42,40 +42,24 @@ static bool may_start_in_block(const char *p, struct sw_str text)
     return (equal[0] | equal[1]) != 0;
 }
 
-/* Returns the first of the `n` bytes from `p` on at which `part` starts, or NULL. */
-static const char *find_among(const char *p, size_t n, struct sw_str part)
-{
-    for (const char *end = p + n; p < end; p++) {
-        if (*p == part.p[0] && p[part.n - 1] == part.p[part.n - 1] &&
-            memcmp(p, part.p, part.n) == 0)
-            return p;
-    }
-    return NULL;
-}
-
 /* Every event and cell is searched for several short words that it rarely has. Ruling them out
- * block by block is faster than memmem(), which builds a table for each call. */
+ * first is faster than memmem() alone, which builds a table for each call. */
 const char *sw_text_find(struct sw_str text, struct sw_str part)
 {
-    enum { WORD_MAX = 32 }; /* a longer part is left to memmem(), whose time is linear */
-    const char *found = NULL;
-    size_t starts;
+    const size_t reach = sizeof(block) + part.n - 1; /* the bytes that one block's test reads */
+    size_t at = 0;
 
     if (part.n == 0 || part.n > text.n)
         return NULL;
-    if (part.n > WORD_MAX)
-        return memmem(text.p, text.n, part.p, part.n);
-    starts = text.n - part.n + 1;
-    if (starts < sizeof(block))
-        return find_among(text.p, starts, part);
-    for (size_t next = 0; next < starts && found == NULL; next += sizeof(block)) {
-        /* The last block may overlap the one before it. */
-        const char *p = text.p + (next + sizeof(block) <= starts ? next : starts - sizeof(block));
-
-        if (may_start_in_block(p, part))
-            found = find_among(p, sizeof(block), part);
+    if (text.n >= reach) {
+        while (at < text.n - reach && !may_start_in_block(text.p + at, part))
+            at += sizeof(block);
+        if (at >= text.n - reach && !may_start_in_block(text.p + text.n - reach, part))
+            return NULL;
+    } else if (memchr(text.p, part.p[part.n - 1], text.n) == NULL) {
+        return NULL;
     }
-    return found;
+    return memmem(text.p + at, text.n - at, part.p, part.n);
 }
 
 bool sw_text_has(struct sw_str text, struct sw_str part)
