@@ -347,6 +347,9 @@ static enum sw_status upload_send(struct sw_call *call)
     if (status == SW_STATUS_OK && job->state == SW_UPLOAD_RECEIVING &&
         sw_arg_number(call, "offset", 0) == job->received)
         status = receive(call, all, job);
+    else if (status == SW_STATUS_OK && job->state == SW_UPLOAD_READY && !job->is_confirmed &&
+             sw_upload_is_stale(all, job))
+        sw_upload_move(all, job, SW_UPLOAD_QUEUED); /* a file that is chosen again is read again */
     return status == SW_STATUS_OK ? answer(call, job, true) : status;
 }
 

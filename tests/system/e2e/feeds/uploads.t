@@ -143,6 +143,16 @@ count_named() { shouwang upload list --format json | grep -c "$1"; }
 becomes 0 "after 45 days a failed file is forgotten" count_named 医保局1.csv
 is "$(count_named 医保局2.csv)" 1 "but an imported one keeps its name"
 is "$(ls "$work/data/uploads" | grep -c 'file\|refused\|preview')" 0 "although no contents are left"
+
+# ---- a register that is chosen again -------------------------------------------------------------
+
+register=$work/households.csv
+printf 'id,area,name,income_12m\nH100422,610999101201,李四,51000\n' >"$register"
+id=$(send again "$register" 0 999 | jq .upload)
+is "$(show .preview.stored_count)" 1 "a register waits with its preview"
+shouwang event import --quiet "$register" 2>>"$work/setup.log"
+is "$(send again "$register" 0 0 | jq .upload) $(show .preview.stored_count)" "$id 0" \
+    "when it is chosen again, its preview is that of today's register"
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing
