@@ -4,6 +4,7 @@
 
 struct trial_start {
     struct sw_verification *v;
+    struct sw_replay replay;
     int64_t pos; /* that of the last input whose erasure has been reported */
     int64_t end; /* that of the log's last input */
     struct sw_arena arena;
@@ -14,8 +15,11 @@ static void note_input(void *trial, const struct sw_input *in)
     struct trial_start *t = trial;
     struct sw_erased_row row;
 
-    if (sw_erased_row_read(&t->arena, in, &row))
+    if (sw_erased_row_read(&t->arena, in, &row)) {
+        t->v->engine = t->replay.engine;
         t->v->erased(t->v->ctx, &row);
+        t->v->engine = nullptr;
+    }
     sw_arena_reset(&t->arena);
     t->pos = in->seq;
     if (t->v->progress != NULL)
@@ -35,14 +39,14 @@ static int64_t end_of_log(struct sw_query *q)
 enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, struct sw_err *err)
 {
     static const char *const read_by_start[] = {"event", "identity", NULL};
-    struct trial_start t = {.v = v, .end = end_of_log(q)};
-    struct sw_replay r = {.q = q, .err = &v->why, .before = note_input, .ctx = &t};
+    struct trial_start t = {
+        v, {.q = q, .err = &v->why, .before = note_input, .ctx = &t}, .end = end_of_log(q)};
     enum sw_code rc;
     bool has_started;
 
-    v->can_start = sw_replay_county(&r, NULL) == SW_OK;
-    has_started = v->can_start && r.engine != NULL;
-    sw_engine_free(r.engine);
+    v->can_start = sw_replay_county(&t.replay, NULL) == SW_OK;
+    has_started = v->can_start && t.replay.engine != NULL;
+    sw_engine_free(t.replay.engine);
     sw_arena_free(&t.arena);
     if (has_started)
         return sw_query_check_sealed_except(q, read_by_start, err);

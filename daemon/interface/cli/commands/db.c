@@ -1,6 +1,7 @@
 /* db.c - operations on the database file. They run in the CLI, so they have no time limit. */
 #include "api/output/local_time.h"
 #include "base/os/file.h"
+#include "core/engine/state/accounts.h"
 #include "db_internal.h"
 #include "service/config/config.h"
 #include "service/store/verify.h"
@@ -14,6 +15,7 @@ enum { PAGES_PERCENT = 25, LOG_PERCENT = 90 };
 /* The state of one `db verify`. Its findings are printed as they come, and kept for the result. */
 struct verification {
     struct sw_call *call;
+    struct sw_verification contents;
     SW_ROWS(struct sw_str) wrong;
     SW_ROWS(struct sw_erased_row) erased;
 };
@@ -33,13 +35,13 @@ static void note_erased(void *ctx, const struct sw_erased_row *r)
 {
     struct verification *v = ctx;
     struct sw_arena *arena = &v->call->arena;
+    const struct sw_str by = sw_account_label(v->contents.engine, r->by, arena);
     char at[32];
 
     fprintf(v->call->text,
             r->household ? _("erased on request: a household, now %.*s, on %s by %.*s: %.*s\n")
                          : _("erased on request: a person, %.*s, on %s by %.*s: %.*s\n"),
-            SW_STR_ARG(r->name), sw_local_time(r->at, at), SW_STR_ARG(r->by),
-            SW_STR_ARG(r->reason));
+            SW_STR_ARG(r->name), sw_local_time(r->at, at), SW_STR_ARG(by), SW_STR_ARG(r->reason));
     *SW_ADD(v->erased) = (struct sw_erased_row){.at = r->at,
                                                 .household = r->household,
                                                 .name = sw_arena_str(arena, r->name),
@@ -55,15 +57,16 @@ static void on_progress(void *verification, uint64_t done, uint64_t total)
 /* Runs the checks that need the key: the encrypted values, and whether the daemon could start. */
 static enum sw_code check_contents(struct verification *v, struct sw_query *q, struct sw_err *err)
 {
-    struct sw_verification contents = {.erased = note_erased, .progress = on_progress, .ctx = v};
     enum sw_code rc;
 
+    v->contents =
+        (struct sw_verification){.erased = note_erased, .progress = on_progress, .ctx = v};
     sw_call_stage(v->call, LOG_PERCENT);
-    rc = sw_query_verify(q, &contents, err);
-    if (rc == SW_OK && !contents.can_start)
+    rc = sw_query_verify(q, &v->contents, err);
+    if (rc == SW_OK && !v->contents.can_start)
         on_damage(v, sw_arena_printf(&v->call->arena,
                                      _("the service could not start from this database: %s"),
-                                     contents.why.text));
+                                     v->contents.why.text));
     return rc;
 }
 

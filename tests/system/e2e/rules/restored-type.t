@@ -50,7 +50,7 @@ is "$(holding cut), $(holding owes)" "2 3 4 5, 2" "the same holds after they hav
 rollback
 send moves registry.person person/P8 '{"household":"H100426"}'
 shouwang household erase H100425 --by 王芳 --reason 本人要求 --yes >>"$work/erase.log" 2>&1
-shouwang household erase-member P9 --by 王芳 --reason 本人要求 --yes >>"$work/erase.log" 2>&1
+shouwang household erase-member P9 --by 王干部 --reason 本人要求 --yes >>"$work/erase.log" 2>&1
 stop_daemon
 start_daemon
 is_intact "while they are away, a snapshot agrees with the log"
@@ -63,5 +63,6 @@ stop_daemon KILL
 start_daemon
 is "$(holding cut), $(holding owes)" "2 4 6, 2" "also after a crash"
 is_intact "and the database is intact"
+like "$(shouwang db verify)" "by 王干部" "its check names the member of staff who has erased"
 stop_daemon
 done_testing
