@@ -157,11 +157,11 @@ for cause in 马有田，看病 林建国; do
 done
 press_ctrl_c
 
-{ block "$guide" csv 1 | sed '1s/.*/户编号,户主姓名,县,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,平川县,高坪乡,东沟村,3,30000,钱干部,13900000201; } >my.csv
+{ block "$guide" csv 1 | sed '1s/.*/户编号,户主姓名,县,乡镇,村,家庭人口,年收入,帮扶责任人,联系电话/; 1!s/$/,,/'; echo H11,宋小兰,平川县,高坪乡,东沟村,3,30000,钱干部,13800138003; } >my.csv
 echo H12,无村户,平川县,高坪乡,,2,20000,, >>my.csv
 make_run my.csv
 is "$(count household) $(count case)" "3 2" "an edited register updates the county, apart from a refused row"
 type_in "$top/daemon/doc/manual/try/demo.md" 1 bash
-check "a cadre whom the file names is alerted, with the sample team" are_alerted 13900000201 宋小兰
+check "a cadre whom the file names, even with a sample's phone, is alerted with the sample team" are_alerted 13800138003 宋小兰
 press_ctrl_c
 done_testing
