@@ -343,8 +343,8 @@ static void test_keys_findings(void)
          "f.yaml:2:8: error: share: expected a number from 0 to 1, got \"2\"\n"},
         {"text: a\ndate: 2024-02-30\n",
          "f.yaml:2:7: error: date: expected a date such as 2024-03-14, got \"2024-02-30\"\n"},
-        {"text: a\ndays: 36h\n",
-         "f.yaml:2:7: error: days: expected whole days such as 30d, got \"36h\"\n"},
+        {"text: a\ndays: 36h\n", "f.yaml:2:7: error: days: expected a period such as 30d or 3y, of "
+                                 "at most 10y, got \"36h\"\n"},
         {"text: a\nword: gren\n", "f.yaml:2:7: error: word: expected one of red, green, got "
                                   "\"gren\"; did you mean green?\n"},
         {"text: abcd\n",
