@@ -42,6 +42,7 @@ void sw_review_totals_put(const struct sw_result *out);
 struct sw_preparer {
     uint32_t left; /* the households that the pass has yet to reach */
     sw_day day;
+    int64_t activation; /* that of the rules with which the pass began */
     /* The log's position when the pass began, and when it last moved. Times are monotonic. */
     int64_t begun_pos, seen_pos;
     sw_time begun_at, seen_at;

@@ -10,7 +10,7 @@
 
 #define QUIET (SW_SECOND / 2) /* no step is taken sooner than this after an input */
 #define STEP  (SW_SECOND / 200)
-#define PAUSE (60 * SW_SECOND) /* between the starts of two passes on one day */
+#define PAUSE (60 * SW_SECOND) /* between the starts of two passes with one day and ruleset */
 
 static void take_step(const struct sw_engine *e, void *preparer)
 {
@@ -44,10 +44,11 @@ bool sw_prepare_lists(struct sw_preparer *p, struct sw_service *service)
     }
     if (now - p->seen_at < QUIET || sw_service_is_rebuilding(service))
         return false;
-    if (p->day != e->today ||
+    if (p->day != e->today || p->activation != sw_ruleset_activation(e->rules) ||
         (p->left == 0 && p->begun_pos != counts.pos && now - p->begun_at >= PAUSE)) {
         p->left = sw_household_count(e);
         p->day = e->today;
+        p->activation = sw_ruleset_activation(e->rules);
         p->begun_pos = counts.pos;
         p->begun_at = now;
     }
