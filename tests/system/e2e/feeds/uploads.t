@@ -149,10 +149,11 @@ is "$(ls "$work/data/uploads" | grep -c 'file\|refused\|preview')" 0 "although n
 register=$work/households.csv
 printf 'id,area,name,income_12m\nH100422,610999101201,李四,51000\n' >"$register"
 id=$(send again "$register" 0 999 | jq .upload)
-is "$(show .preview.stored_count)" 1 "a register waits with its preview"
+previewed='"\(.state.name) \(.preview.stored_count)"'
+becomes "ready 1" "a register waits with its preview" show "$previewed"
 shouwang event import --quiet "$register" 2>>"$work/setup.log"
-is "$(send again "$register" 0 0 | jq .upload) $(show .preview.stored_count)" "$id 0" \
-    "when it is chosen again, its preview is that of today's register"
+is "$(send again "$register" 0 0 | jq .upload)" "$id" "when it is chosen again, it is the same upload"
+becomes "ready 0" "and its preview is that of today's register" show "$previewed"
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing
