@@ -109,7 +109,7 @@ $(B)/tests/system/peers/%: $(B)/tests/system/peers/%.o $(B)/libedge.a $(B)/libsh
 $(B)/tests/system/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_engine_apply,--wrap=sw_cap_read,--wrap=sw_assess_due,--wrap=sw_clock_fire
 $(B)/tests/system/crash/shouwangd: ALL_LDFLAGS += -Wl,--wrap=sw_ruleset_build,--wrap=sw_ruleset_test,--wrap=sw_event_read,--wrap=sw_frame_for
 $(B)/tests/system/crash/shouwangd: $(B)/daemon/main.o $(B)/tests/system/crash/fault_vfs.o $(B)/tests/system/crash/poison.o \
-                            $(B)/tests/system/crash/rule_work.o $(B)/libedge.a $(B)/libshouwang.a
+                            $(B)/tests/system/crash/rule_work.o $(B)/version.o $(B)/libedge.a $(B)/libshouwang.a
 	$(link) $(LIBS)
 
 $(B)/tests/system/crash/kill: $(B)/tests/system/crash/kill.o $(B)/libedge.a $(B)/libshouwang.a
