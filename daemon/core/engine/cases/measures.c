@@ -149,7 +149,8 @@ struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
 {
     struct sw_records old;
 
-    /* The corrected record is dated today, and would pass for help with any trouble since. */
+    /* A correction is stored with today's date. A late one would count as help with troubles that
+     * arose after the original report. */
     if (find_corrected(e, c, a, &old) && e->today - old.day > CORRECTION_DAYS)
         return SW_STR("金额只能在记下的第二天之内更正");
     if (a->delivered > e->today)

@@ -253,7 +253,7 @@ static void row_id(struct table_sheet *t, struct sw_str day, char id[TABLE_ID_SI
     sw_buf_free(&text);
 }
 
-/* Returns two texts with a character between them. */
+/* Concatenates `left`, the separator `between` and `right` in the arena. */
 static struct sw_str joined(struct sw_arena *arena, const char *left, char between,
                             struct sw_str right)
 {

@@ -199,7 +199,7 @@ static const struct sw_schema *schema_of(const struct sw_service *p)
     return sw_ruleset_schema(p->next_rules != NULL ? p->next_rules : sw_engine_rules(p->engine));
 }
 
-/* Lists the personal fields of the type of event that the text is. */
+/* Fills s->field with the fields that may hold personal data, given the input's event type. */
 static void find_fields(struct scan *s)
 {
     static const struct sw_field sender = {.name = {"from", 4}, .personal = SW_PERSONAL_PHONE};
