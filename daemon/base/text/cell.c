@@ -67,8 +67,7 @@ struct sw_str sw_cell_trim(struct sw_str cell)
 
 struct sw_str sw_cell_clean(struct sw_str cell)
 {
-    if (!is_trimmed(cell))
-        cell = sw_cell_trim(cell);
+    cell = sw_cell_trim(cell);
     if (cell.n == 0 || (cell.p[0] != '=' && cell.p[0] != '\''))
         return cell;
     if (cell.n >= 3 && sw_str_starts(cell, SW_STR("=\"")) && cell.p[cell.n - 1] == '"')

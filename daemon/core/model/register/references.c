@@ -9,6 +9,15 @@
 #include "references_internal.h"
 #include "registry_internal.h"
 
+enum sw_entity sw_entity_named(struct sw_str name)
+{
+    enum sw_entity entity = 0;
+
+    while (entity < SW_ENTITIES && !sw_str_is(name, sw_entity_name(entity)))
+        entity++;
+    return entity;
+}
+
 /* ---- places ------------------------------------------------------------------------------- */
 
 /* Checks whether an area beside `entry` has exactly this name. */
@@ -417,14 +426,13 @@ enum sw_refusal sw_registry_resolve(const struct sw_registry *r, struct sw_arena
         [SW_ESHIFT] = sw_resolve_shift};
     struct rewrite w = {
         .r = r, .arena = arena, .schema = schema, .in = event, .id = event->subject, .err = err};
-    enum sw_entity entity = 0;
+    enum sw_entity entity;
     struct sw_str kind;
 
     if (!sw_json_is_true(event->whole, SW_BY_NAMES))
         return SW_ACCEPTED;
     sw_str_split(&w.id, '/', &kind);
-    while (entity < SW_ENTITIES && !sw_str_is(kind, sw_entity_name(entity)))
-        entity++;
+    entity = sw_entity_named(kind);
     if (entity == SW_ENTITIES || resolve[entity] == NULL || w.id.n == 0)
         return SW_ACCEPTED;
     w.listed = sw_json_get(event->data, SW_STAFF_ROW);

@@ -40,6 +40,9 @@
 #define SW_STAFF_ROW      "listed"
 #define SW_STAFF_NAME_KEY "staffname"
 
+/* Returns the kind of entry that has this sw_entity_name(), or SW_ENTITIES. */
+enum sw_entity sw_entity_named(struct sw_str name);
+
 /* Returns the index of the only area that a name or a path of names fits, or SW_NONE. A path may
  * leave out levels, and 石桥村 also fits 石桥村委会 and the like. */
 uint32_t sw_registry_place(const struct sw_registry *r, struct sw_str path);

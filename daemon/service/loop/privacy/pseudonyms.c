@@ -147,11 +147,9 @@ static void add_fields(struct scan *s, struct sw_str type, const struct sw_field
 /* Returns the bit of the kind of entry with this name, or 0. */
 static uint32_t entity_bit(struct sw_str name)
 {
-    for (enum sw_entity e = 0; e < SW_ENTITIES; e++) {
-        if (sw_str_is(name, sw_entity_name(e)))
-            return 1U << e;
-    }
-    return 0;
+    const enum sw_entity entity = sw_entity_named(name);
+
+    return entity == SW_ENTITIES ? 0 : 1U << entity;
 }
 
 /* Returns a bit for each kind of entry that the text may register. This is may_have_type() for all

@@ -110,8 +110,7 @@ static bool identify(struct row *row)
 
     row->id = row->env.subject;
     sw_str_split(&row->id, '/', &kind);
-    while (row->entity < SW_ENTITIES && !sw_str_is(kind, sw_entity_name(row->entity)))
-        row->entity++;
+    row->entity = sw_entity_named(kind);
     return row->entity < SW_ENTITIES;
 }
 
