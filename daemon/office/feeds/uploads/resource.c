@@ -173,7 +173,7 @@ void sw_upload_put(const struct sw_result *out, const struct sw_uploads *all,
  * It gets a made-up job with the id 0. */
 struct entry {
     const struct sw_upload_job *job;
-    const struct sw_import *imported; /* NULL if the upload has stored nothing */
+    const struct sw_import *imported; /* NULL if there is none, or another upload has it */
 };
 
 #define ENTRY(FIELD, FIELD_IF)                                                                     \
@@ -203,26 +203,43 @@ static void put_entry(struct sw_listing *l, const void *item)
     SW_PUT_FIELDS(&l->out, ENTRY);
 }
 
-/* Offers an upload with the newest import of the same file that no later upload has taken. */
-static void offer_upload(struct sw_listing *l, const struct sw_upload_job *job, bool *is_taken)
+/* Returns the index of the import that got an upload's rows, or SW_NONE. A file may have several
+ * imports; this is the last that began before the upload ended. */
+static uint32_t import_of(const struct sw_listing *l, const struct sw_upload_job *job)
 {
-    bool has_stored =
-        COUNT(STORED) + COUNT(PENDING) > 0 || (job->whole.n > 0 && job->state == SW_UPLOAD_DONE);
-    struct entry t = {.job = job};
+    uint32_t found = SW_NONE;
     uint64_t id = job->import;
     char letters[SW_MATCH_SIZE];
 
-    if (has_stored && id == 0) {
+    if (id == 0) {
         sw_upload_import_id(l->context, job, letters);
-        has_stored = sw_match_id_parse(sw_str(letters), &id);
+        if (!sw_match_id_parse(sw_str(letters), &id))
+            return SW_NONE;
     }
-    for (uint32_t i = sw_n_imports(l->out.engine); has_stored && t.imported == NULL && i-- > 0;) {
-        if (!is_taken[i] && sw_import_get(l->out.engine, i)->id == id) {
-            t.imported = sw_import_get(l->out.engine, i);
-            is_taken[i] = true;
-        }
+    for (uint32_t i = 0; i < sw_n_imports(l->out.engine); i++) {
+        const struct sw_import *f = sw_import_get(l->out.engine, i);
+
+        if (f->id == id &&
+            (found == SW_NONE || job->state < SW_UPLOAD_DONE || f->at <= job->changed))
+            found = i;
     }
-    sw_listing_offer(l, &t);
+    return found;
+}
+
+/* Gives an upload its import, unless another upload has taken that. */
+static void take_import(const struct sw_listing *l, struct entry *t, bool *is_taken)
+{
+    const uint32_t i = import_of(l, t->job);
+
+    if (i == SW_NONE || is_taken[i])
+        return;
+    t->imported = sw_import_get(l->out.engine, i);
+    is_taken[i] = true;
+}
+
+static bool has_stored(const struct sw_upload_job *job)
+{
+    return COUNT(STORED) + COUNT(PENDING) > 0 || (job->whole.n > 0 && job->state == SW_UPLOAD_DONE);
 }
 
 static void offer_import(struct sw_listing *l, const struct sw_import *f)
@@ -241,16 +258,27 @@ static void each_entry(struct sw_listing *l)
     struct sw_engine *e = l->out.engine;
     const struct sw_uploads *all = l->context;
     bool *is_taken = SW_ARENA_ARRAY(&e->arena, bool, sw_n_imports(e) + 1);
-    SW_ROWS(const struct sw_upload_job *) jobs = {0};
+    SW_ROWS(struct entry) entries = {0};
 
     for (const struct sw_upload_job *job = all == NULL ? NULL : all->first; job != NULL;
          job = job->next) {
         if (!job->is_trial) /* a trial concerns only the person who ran it */
-            *SW_ADD(jobs) = job;
+            *SW_ADD(entries) = (struct entry){.job = job};
     }
-    while (jobs.n > 0)
-        offer_upload(l, jobs.at[--jobs.n], is_taken);
-    free(jobs.at);
+    /* An import goes to the newest upload that stored some of its rows. If there is none, the file
+     * only holds the rows of others, and its import goes to the upload that repeated them. */
+    for (uint32_t i = entries.n; i-- > 0;) {
+        if (has_stored(entries.at[i].job))
+            take_import(l, &entries.at[i], is_taken);
+    }
+    for (uint32_t i = entries.n; i-- > 0;) {
+        struct entry *t = &entries.at[i];
+
+        if (!has_stored(t->job) && t->job->state == SW_UPLOAD_DONE)
+            take_import(l, t, is_taken);
+        sw_listing_offer(l, t);
+    }
+    free(entries.at);
     for (uint32_t i = 0; i < sw_n_imports(e); i++) {
         if (!is_taken[i])
             offer_import(l, sw_import_get(e, i));

@@ -95,4 +95,17 @@ is "$(family H1 '"\(.head_name) \(.area.name) \(.member_count) \(.facts.income_1
     "the others keep what the later table says, and no more"
 retract 新名册.csv >/dev/null
 becomes "" "they go with the last table" family H1 .head_name
+
+# ---- each import is listed with its own upload
+{ echo $head,家庭人口 && people ,3; } >一.csv
+{ echo $head,家庭人口 && people ,4; } >二.csv
+sed '1s/$/,备注/; 2,$s/$/,无/' 二.csv >抄件.csv
+sed -i '$a 平川县,大溪镇,石桥村,H5,P5,户主,610999196604120022,司马秋,脱贫户,1' 一.csv
+for file in 一 二 抄件 一; do load $file.csv | grep -q 'upload confirm' && confirm_upload; done
+is "$(items upload list | jq -c 'select(.upload == null)')" "" "a file that only repeats another is listed once"
+shouwang household erase --yes H5 --by 李主任 --reason 本人申请 >/dev/null
+wait_for_next_second && wait_for_next_second # rows of the second after an erasure are refused
+load 一.csv | grep -q 'upload confirm' && confirm_upload
+is "$(items upload list | jq -sr '.[:5] | map("\(.stored_count > 0)/\(.imported != null)") | reverse | join(" ")')" \
+    "true/true true/true false/true true/false true/true" "an upload that continues an import moves no older one to another row"
 done_testing

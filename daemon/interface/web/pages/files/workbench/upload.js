@@ -594,7 +594,7 @@ function History({ uploads, open }) {
           none: '还没有导入过。',
           columns: {
             '时间': u => minute(u.at),
-            '文件…': titleOf,
+            '文件…': u => titleOf(u) || '（没有上传记录）',
             '内容…': u => (u.imported && !isReadAgain(u) ? contentOf(u.imported) : u.layout),
             '谁传的': 'by',
             '结果…': u =>
