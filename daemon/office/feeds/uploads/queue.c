@@ -324,7 +324,7 @@ static void delete_contents(struct sw_uploads *all, struct sw_upload_job *job)
     sw_sealed_delete(all, job->id, SW_PART_FILE);
     sw_sealed_delete(all, job->id, SW_PART_PREVIEW);
     job->has_file = false;
-    sw_upload_clear_texts(job);
+    sw_upload_clear_texts(all, job);
 }
 
 /* Deletes an imported file and its quoted cells. Its name and sender stay, because a clerk who

@@ -4,6 +4,7 @@
  * of a backup: they say which imports that restore has lost. */
 #include "base/os/file.h"
 #include "base/os/log.h"
+#include "base/text/scan.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "office/tables/tables.h"
 #include <shouwang/model/registry.h>
@@ -155,14 +156,11 @@ static const struct member numbers[] = {
 /* clang-format on */
 
 /* Returns the counts and flags of an upload's summary, with the ids of its import and layout. */
-static struct sw_str bare_summary(struct sw_upload_job *job)
+static struct sw_str bare_summary(struct sw_upload_job *job, const struct sw_json *summary)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
-    struct sw_json *summary;
 
-    if (sw_json_parse(&job->arena, job->summary, &summary, NULL) != SW_OK)
-        return SW_STR("");
     sw_jw_object(&w);
     for (const struct sw_json *m = summary->first; m != NULL; m = m->next) {
         if ((m->kind != SW_JSTRING && m->first == NULL) || sw_str_is(m->key, "import") ||
@@ -175,16 +173,77 @@ static struct sw_str bare_summary(struct sw_upload_job *job)
     return sw_buf_move(&text, &job->arena);
 }
 
-void sw_upload_clear_texts(struct sw_upload_job *job)
+/* Returns the length of `word` if `text` begins with it and it is longer than `most`, or `most`. */
+static size_t longer_start(size_t most, struct sw_str text, struct sw_str word)
 {
-    const struct sw_str summary = bare_summary(job);
+    return word.n > most && sw_str_starts(text, word) ? word.n : most;
+}
+
+/* Returns the length of the office word, sign, layout or place at the start of a text, or 0. */
+static size_t public_start(const struct sw_registry *r, struct sw_str layout, struct sw_str text)
+{
+    static const char *const words[] = {
+        "名册",  "花名册", "名单", "清单", "台账", "明细", "汇总", "信息",  "数据", "导出",
+        "补报",  "更正",   "副本", "季度", "全县", "农户", "人员", "人口",  "干部", "值班",
+        "脱贫",  "监测",   "对象", "医保", "结算", "住院", "门诊", "民政",  "低保", "特困",
+        "救助",  "残疾",   "教育", "户",   "表",   ".csv", ".xls", ".xlsx", ".et",  ".txt",
+        "areas", " ",      "-",    "_",    ".",    "(",    ")",    "（",    "）"};
+    size_t n = longer_start(0, text, layout);
+
+    for (size_t i = 0; i < SW_COUNTOF(words); i++)
+        n = longer_start(n, text, sw_str(words[i]));
+    for (uint32_t a = 0; a < r->area_code.count; a++)
+        n = longer_start(n, text, sw_area_name(r, a));
+    return n;
+}
+
+/* Checks whether a file's name consists only of public words and a date, as 大溪镇医保局11月.csv
+ * does. Anything else may be a person's name or number, in any spelling. */
+static bool is_impersonal(const struct sw_registry *r, struct sw_str layout, struct sw_str name)
+{
+    enum { DIGITS_MAX = 10 }; /* fewer than a phone number has */
+    size_t digits = 0;
+
+    if (name.n == 0)
+        return false;
+    while (name.n > 0) {
+        size_t n = sw_digits_at(name, 0);
+
+        digits += n;
+        if (digits > DIGITS_MAX || (n > 2 && (n % 2 == 1 || !sw_str_starts(name, SW_STR("20")))))
+            return false;
+        if (n > 0) {
+            name = sw_str_sub(name, n, name.n);
+            (void)(sw_str_drop_front(&name, "年度") || sw_str_drop_front(&name, "年") ||
+                   sw_str_drop_front(&name, "月份") || sw_str_drop_front(&name, "月") ||
+                   sw_str_drop_front(&name, "日"));
+            continue;
+        }
+        n = public_start(r, layout, name);
+        if (n == 0)
+            return false;
+        name = sw_str_sub(name, n, name.n);
+    }
+    return true;
+}
+
+void sw_upload_clear_texts(const struct sw_uploads *all, struct sw_upload_job *job)
+{
+    const struct sw_registry *r = sw_engine_registry(sw_service_engine(all->service));
+    const struct sw_str name = job->name;
+    struct sw_json *old = NULL;
+    const struct sw_str summary = sw_json_parse(&job->arena, job->summary, &old, NULL) == SW_OK
+                                      ? bare_summary(job, old)
+                                      : SW_STR("");
 
     for (const struct member *m = texts; m < texts + SW_COUNTOF(texts); m++) {
         if (!m->is_kept)
             *(struct sw_str *)(void *)((char *)job + m->offset) = SW_STR("");
     }
     job->summary = summary;
-    job->name = sw_arena_printf(&job->arena, "#%lld", (long long)job->id);
+    job->name = is_impersonal(r, summary.n > 0 ? sw_json_text(old, "layout") : SW_STR(""), name)
+                    ? name
+                    : sw_arena_printf(&job->arena, "#%lld", (long long)job->id);
 }
 
 void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out)

@@ -57,8 +57,8 @@ void sw_upload_each_refusal(const struct sw_upload_job *job, size_t most,
                             bool (*take)(void *ctx, struct sw_str row), void *ctx);
 /* Lists the first refused rows of job->refused in job->refusals, by line. */
 void sw_upload_list_refusals(struct sw_upload_job *job);
-/* Deletes the free text of an upload's record, which includes the file's name. */
-void sw_upload_clear_texts(struct sw_upload_job *job);
+/* Deletes the free text of an upload's record, and the file's name if it may name a person. */
+void sw_upload_clear_texts(const struct sw_uploads *all, struct sw_upload_job *job);
 /* Appends an upload's record to `out`, as the JSON that is stored. */
 void sw_upload_put_record(const struct sw_upload_job *job, struct sw_buf *out);
 /* Loads all records into all->first, and deletes the files that belong to none. An upload whose

@@ -92,9 +92,15 @@ is "$(shouwang report stats --group-by village --format csv)" "$figures" "the fi
 printf '%s\n' 身份证号,姓名,医疗类别,结算日期,个人负担,结算单号 \
     "610999196604120022,司马秋,住院,$(date -d yesterday +%F),321,J1" >"$work/医保.csv"
 shouwang event import "$work/医保.csv" >/dev/null
+for name in 司马秋的医保 610999196604120022 医保SiMaQiu 医保100422 大溪镇医保局2026年11月; do
+    cp "$work/医保.csv" "$work/$name.csv"
+    shouwang event import "$work/$name.csv" >/dev/null 2>&1
+done
 erase_payer() { shouwang household erase-member "$1" person-idno/610999196604120022 --by 孙主任 --reason 本人要求 2>&1; }
 like "$(erase_payer --dry-run)" "司" "a payer outside the register is found by identity number"
 like "$(erase_payer --yes)" "删除本人" "and gets the written answer"
 is "$(db "select count(*) from event where body like '%~司*%'")" 0 "the name has left the log"
+file_names() { items upload list | jq -sr '.[:6] | map(.name | sub("[0-9]+$"; "N")) | reverse | join(" ")'; }
+becomes "医保.csv #N #N #N #N 大溪镇医保局2026年11月.csv" "a file keeps its name only if that cannot be a person's" file_names
 
 done_testing

@@ -47,8 +47,10 @@ const stateOf = record =>
         cancelled: '已取消',
       }[record.state.name];
 
-// The setup guide sends the county's code as a table, which is recognised by its English name.
-const titleOf = ({ name = '' }) => (name === 'areas.csv' ? '行政区划表' : name);
+// The setup guide sends the county's code as a table, which is recognised by its English name. An
+// erasure replaces a name by the upload's number.
+const titleOf = ({ name = '' }) =>
+  name === 'areas.csv' ? '行政区划表' : name.replace(/^#(\d+)$/, '$1号表格（文件名已删除）');
 
 // ---- one file ----
 
@@ -539,8 +541,10 @@ export function Uploader({
           id: 'upload',
           rows: left,
           columns: {
+            '编号': 'upload',
             '时间': u => minute(u.at),
             '文件…': titleOf,
+            '内容…': 'layout',
             '谁传的': 'by',
             '情况': stateOf,
             '办理': u => html`<button onClick=${() => open(u)}>接着办</button>`,
