@@ -16,7 +16,8 @@
 const char *sw_idno_fault_text(struct sw_str token)
 {
     static const char *const wrong[SW_IDNO_FAULTS] = {
-        [SW_IDNO_LENGTH] = N_("it has 15 digits, or 17 and a digit or X"),
+        [SW_IDNO_LENGTH] = N_("it must have 18 digits, of which the last may be X; if it has only "
+                              "17, a final X may have been lost"),
         [SW_IDNO_REGION] = N_("it does not begin with a province"),
         [SW_IDNO_DATE] = N_("there is no such day of birth in it"),
         [SW_IDNO_SEQUENCE] = N_("its sequence number is 000"),
