@@ -64,6 +64,27 @@ await test('clerk: name the county, and load the national export and the cadre l
   assert.equal(await page.getByRole('link', { name: '撤回' }).count(), 0, 'a list of staff cannot be retracted');
 });
 
+await test('clerk: a first register that names no county asks for its name, and goes on', async () => {
+  const empty = await new County().open({ households: 0 });
+  const other = await visit(empty, null, (await empty.tool('setup', 'link')).match(/https\S+/)[0], { width: 1440 });
+  const rows = ['乡镇,村,户编号,姓名,身份证号,与户主关系', '大溪镇,石桥村,5001,张德福,11010519491231002X,户主', '大溪镇,石桥村,5002,刘桂兰,61099919660412002,户主'];
+  await tap(other, '开始');
+  await other.getByLabel('选择文件').setInputFiles({ name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) });
+  await other.getByLabel(/^本县的名称/).fill('清岭县');
+  await inspect(other, 'setup-no-county', [360, 1440]);
+  await tap(other, '保存，再读一次');
+  await sees(other, '只有17位的，可能丢了末尾的X');
+  await tap(other, '确认导入');
+  await sees(other, '清岭县的1个乡镇、1个村、1户');
+  await other.getByText('填上本县的区划代码').click();
+  await other.getByLabel(/^区划代码/).fill('610999');
+  await tap(other, '保存代码');
+  await tap(other.getByRole('group', { name: 'areas.csv' }), '确认导入');
+  await sees(other, '区划代码是610999');
+  await other.close();
+  assert.equal(await empty.stop(), 0);
+});
+
 await test('clerk: the last step stays shut until a test message has arrived', async () => {
   await page.goto('/workbench#setup/5');
   await page.waitForURL(/#setup\/2$/);

@@ -137,8 +137,11 @@ static bool fail_place(struct rewrite *w, struct sw_str path, bool is_ambiguous)
     sw_str_drop_front(&path, "*/");
     if (sw_str_is(path, "*"))
         sw_fail(w->err, SW_ENOTFOUND,
-                _("the table does not name the county, and the register has none or several; add "
-                  "a column \"county\" with its name"));
+                is_ambiguous
+                    ? _("the register has several counties; add a column \"county\" to the table")
+                    : _("neither the table nor the register names the county; enter its name in "
+                        "the preview on the workbench, or add a column \"county\" with its name in "
+                        "every row"));
     else if (is_ambiguous)
         sw_fail(w->err, SW_ENOTFOUND, _("several places are called %.*s; name the township too"),
                 SW_STR_ARG(path));

@@ -13,6 +13,11 @@ level() { db "select level from cases where household = '$1'"; }
 county() { shouwang setup show --format json | jq -r ".area.$1"; }
 restart() { stop_daemon && start_daemon; }
 
+# ---- no county
+printf '%s\n' 乡,村,户编号,与户主关系,证件号码,姓名 白水镇,河西村,W1,户主,610999197001010056,冯有粮 >本县.csv
+like "$(load 本县.csv --dry-run)" "enter its name in the preview" "a first register without a county says how to go on"
+shouwang upload cancel 1 >/dev/null
+
 # ---- a wrong county
 head=县,乡,村,户编号,人编号,与户主关系,证件号码,姓名,户类型
 printf '%s\n' $head 远山县,白水镇,河西村,W1,Q1,户主,610999197001010056,冯有粮,脱贫户 >外县.csv

@@ -5,7 +5,9 @@ import { get, me, post, refresh, useData } from './data.js';
 import {
   Action,
   Card,
+  Field,
   Figure,
+  Form,
   LogIn,
   Pager,
   Progress,
@@ -122,13 +124,43 @@ const LostNews = ({ record: { is_bad_news, refused_count, state } }) =>
     改好以前，这些行不会引出预警。
   </p>`;
 
+/**
+ * Asks for the name of a county that has no places yet, registers it under a provisional code, and
+ * has the file read again.
+ * @param {{command: Command}} props
+ */
+function CountyName({ command }) {
+  const { data: setup } = useData('setup/show', {});
+  /** @param {FormValues} values */
+  const save = async ({ county = '' }) => {
+    const name = county.replace(/[\s,"/]/g, '');
+    if (!name) throw new Error('请填上县名');
+    const file = new File([`code,name\n990000000001,${name}\n`], 'areas.csv');
+    const sent = await follow(await send(file, { confirm: true }, () => {}), () => {});
+    if (sent.stored_count + sent.repeated_count === 0)
+      throw new Error(sent.error || '县名没有存上，请再试一次');
+    await command('retry');
+  };
+  if (!setup || setup.area) return null;
+  return html`
+    <p role="alert" class="doubts">
+      名册里还没有县名。表里没有“县”这一列的，在这里填上就能导入，表不用改。
+    </p>
+    <${Form} label="保存，再读一次" run=${save}>
+      <${Field} label="本县的名称" name="county" required maxlength="12" hint="如：清岭县" />
+    <//>
+  `;
+}
+
 /** @param {{record: Result<'upload/show'>, command: Command}} props */
 function DryRun({ record, command }) {
   const doubts = record.register_diff ? record.register_diff.doubts : [];
   const { upload, preview } = record;
   const isListed = !!preview && !!preview.consequence_counts;
   const examples = record.example_lines || [];
+  const isRefused = record.refused_count > 0 && record.refused_count === record.row_count;
   return html`
+    ${isRefused && record.is_register && html`<${CountyName} command=${command} />`}
     <${Unread} record=${record} retry=${(feed = '') => command('retry', { feed })} />
     <${LostNews} record=${record} />
     <${SideEffects} record=${record} />
@@ -182,7 +214,7 @@ function DryRun({ record, command }) {
     }
     <div class="row">
       <button
-        class="main"
+        class=${isRefused ? '' : 'main'}
         onClick=${() => command('confirm', { version: record.register_version })}
       >
         ${hasNoFile(record) ? '确认撤下' : record.similar_count ? '两笔都算，确认导入' : '确认导入'}
