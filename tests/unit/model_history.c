@@ -486,6 +486,7 @@ static void test_shelved_lists(void)
     struct sw_full_list list = {.whole = true, .stated = 200};
     struct sw_registry r = {};
 
+    sw_list_shelve(&r, poor, older);
     sw_list_shelve(&r, poor, list);
     is_int_named(sw_list_unshelve(&r, other, &list), false, "a list does not fit other periods");
     sw_list_retract_shelved(&r, poor->name, 0, 200, &older);

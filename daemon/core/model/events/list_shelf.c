@@ -84,7 +84,7 @@ void sw_list_retract_shelved(struct sw_registry *r, struct sw_str type, sw_day p
             shelved.list.stated != stated || shelved.list.is_part != before->is_part)
             continue;
         sw_history_remove(&r->keys, at);
-        if (shelved.list.whole && before->whole)
+        if (shelved.list.whole && before->whole && before->is_part)
             put(r, (struct shelved_list){shelved.type, shelved.rivalry, *before});
         return;
     }

@@ -5,6 +5,7 @@
  * Each new statement causes a linear scan of its subject's history. That is tens of records, and it
  * happens only for streams with `replaces:`. */
 #include "core/model/events/list_shelf.h"
+#include "core/model/events/omissions.h"
 #include "core/model/history_internal.h"
 #include "replace_internal.h"
 #include <shouwang/base/mem.h>
@@ -304,6 +305,14 @@ static bool is_first_ending(const struct sw_stream *st, const struct sw_history 
     return previous == NULL || !is_ending(previous);
 }
 
+static void copy_key(const struct sw_stream *st, const struct statement *one, struct sw_ending *out)
+{
+    for (uint32_t i = 0; i < st->n_fields; i++)
+        out->key[i] = (st->key >> i & 1) != 0 && st->fields[i].type != SW_FSTRING
+                          ? one->value[i]
+                          : sw_value_unknown(i);
+}
+
 bool sw_next_ending(const struct sw_schema *s, const struct sw_stream *st,
                     const struct sw_history *h, struct sw_ending *out)
 {
@@ -319,10 +328,7 @@ bool sw_next_ending(const struct sw_schema *s, const struct sw_stream *st,
         /* An entry that a whole list omits is ended one second before that list. */
         out->day = sw_zone_day(s->zone, ((sw_time)one.stated + 1) * SW_SECOND);
         out->last_listed = last == NULL ? 0 : sw_get16(last + AT_DAY);
-        for (uint32_t i = 0; i < st->n_fields; i++)
-            out->key[i] = (st->key >> i & 1) != 0 && st->fields[i].type != SW_FSTRING
-                              ? one.value[i]
-                              : sw_value_unknown(i);
+        copy_key(st, &one, out);
         return true;
     }
     return false;
@@ -397,18 +403,21 @@ static uint32_t series_of(uint32_t stream, bool is_part)
 static uint32_t place_of(const struct sw_registry *r, uint32_t series, sw_day period,
                          uint32_t stated)
 {
-    uint32_t i = 0;
+    uint32_t low = 0, high = r->full_lists;
 
-    for (; i < r->full_lists; i++) {
-        const struct sw_full_list *l = &r->full_list[i];
+    while (low < high) {
+        const uint32_t middle = low + (high - low) / 2;
+        const struct sw_full_list *l = &r->full_list[middle];
         const uint32_t its = series_of(l->stream, l->is_part);
 
         if (its != series         ? its > series
             : l->period != period ? l->period > period
                                   : l->stated >= stated)
-            break;
+            high = middle;
+        else
+            low = middle + 1;
     }
-    return i;
+    return low;
 }
 
 static bool is_of(const struct sw_full_list *l, uint32_t series, sw_day period)
@@ -429,16 +438,22 @@ static uint32_t find_list(const struct sw_registry *r, uint32_t series, sw_day p
                : SW_NONE;
 }
 
-/* Returns when the stream's complete full list for this period was drawn up, or 0 if there is none.
- * A full list is a batch that supersedes older rows, and is complete once enough of its rows have
- * arrived. A complete list is always the first entry of its period in r->full_list. */
+/* Returns when the stream's newest complete full list for this period was drawn up, or 0 if there
+ * is none. A full list is a batch that supersedes older rows, and is complete once enough of its
+ * rows have arrived. */
 static uint32_t listed_since(const struct sw_registry *r, uint32_t series, sw_day period)
 {
-    uint32_t i = place_of(r, series, period, 0);
+    for (uint32_t i = place_of(r, series, period + 1, 0);
+         i-- > 0 && is_of(&r->full_list[i], series, period);) {
+        if (r->full_list[i].whole)
+            return r->full_list[i].stated;
+    }
+    return 0;
+}
 
-    return i < r->full_lists && is_of(&r->full_list[i], series, period) && r->full_list[i].whole
-               ? r->full_list[i].stated
-               : 0;
+static bool is_superseded(const struct sw_registry *r, const struct sw_full_list *l)
+{
+    return l->stated < listed_since(r, series_of(l->stream, l->is_part), l->period);
 }
 
 static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
@@ -448,14 +463,16 @@ static void remove_lists(struct sw_registry *r, uint32_t from, uint32_t n)
     r->full_lists -= n;
 }
 
-/* Marks r->full_list[i] as complete (enough of its rows have arrived), removes the older entries of
- * its period and returns its new index. */
+/* Marks r->full_list[i] as complete (enough of its rows have arrived), and returns its new index. A
+ * part removes the older ones of its period. Full lists stay, because they date what they omit. */
 static uint32_t mark_complete(struct sw_registry *r, uint32_t i)
 {
     uint32_t first = place_of(r, series_of(r->full_list[i].stream, r->full_list[i].is_part),
                               r->full_list[i].period, 0);
 
     r->full_list[i].whole = true;
+    if (!r->full_list[i].is_part)
+        return i;
     remove_lists(r, first, i - first);
     return first;
 }
@@ -509,8 +526,8 @@ uint32_t sw_full_list_close(struct sw_registry *r, const struct sw_batch_report 
     struct sw_full_list *l;
 
     *news = false;
-    if (batch->stated < listed_since(r, series, period))
-        /* Ignore this batch, because a newer full list of the same period is already complete. */
+    if (batch->is_part && batch->stated < listed_since(r, series, period))
+        /* Ignore this part, because a newer one of the same period is already complete. */
         return SW_NONE;
     if (i == SW_NONE) {
         i = place_of(r, series, period, batch->stated);
@@ -554,18 +571,20 @@ uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_batch_re
     uint32_t i = find_list(r, series_of(batch->full_list->id, batch->is_part),
                            sw_period_start(batch->full_list, batch->day), batch->stated);
 
-    return i == SW_NONE ? SW_NONE : r->full_list[i].arrived;
+    return i == SW_NONE || is_superseded(r, &r->full_list[i]) ? SW_NONE : r->full_list[i].arrived;
 }
 
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r,
                                           const struct sw_batch_report *batch)
 {
     const struct sw_stream *st = batch->full_list;
-    sw_day period = st == NULL ? 0 : sw_period_start(st, batch->day);
+    const sw_day period = st == NULL ? 0 : sw_period_start(st, batch->day);
+    const uint32_t series = st == NULL ? 0 : series_of(st->id, batch->is_part);
+    const uint32_t since = st == NULL ? 0 : listed_since(r, series, period);
 
-    if (st == NULL || listed_since(r, series_of(st->id, batch->is_part), period) == 0)
+    if (since == 0)
         return (struct sw_full_list){.is_part = batch->is_part};
-    return r->full_list[place_of(r, series_of(st->id, batch->is_part), period, 0)];
+    return r->full_list[place_of(r, series, period, since)];
 }
 
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
@@ -575,7 +594,7 @@ bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_
 
     if (i == SW_NONE)
         return false;
-    if (r->full_list[i].whole && before->whole) {
+    if (r->full_list[i].whole && before->whole && before->is_part) {
         r->full_list[i] = *before;
         /* `before` is a saved copy of the earlier full list. Give it the stream's current id, since
          * a schema change may have renumbered the streams after the copy was made. */
@@ -604,6 +623,66 @@ bool sw_full_list_apply(const struct sw_schema *s, const struct sw_full_list *fu
     return changed;
 }
 
+/* Returns when a row's entry was last listed, even by a row that was reversed. Returns 0 if a newer
+ * statement about the entry stands. */
+static uint32_t last_listed(const struct sw_stream *st, const struct sw_history *h,
+                            const struct statement *one)
+{
+    uint32_t stated = one->stated;
+    struct statement other;
+
+    for (unsigned char *p = next_record(h, st, NULL); p != NULL; p = next_record(h, st, p)) {
+        if (!is_newer(p, one->record))
+            continue;
+        read_statement(st, p, &other);
+        if (!compete(st, one, &other))
+            continue;
+        if (!sw_has_flag(p, DEAD))
+            return 0;
+        stated = other.stated > stated ? other.stated : stated;
+    }
+    return stated;
+}
+
+/* Returns when the first complete full list after `stated` was drawn up, or 0 if there is none. */
+static uint32_t next_list(const struct sw_registry *r, const struct sw_stream *st, sw_day period,
+                          uint32_t stated)
+{
+    const uint32_t series = series_of(st->id, false);
+
+    for (uint32_t i = place_of(r, series, period, stated);
+         i < r->full_lists && is_of(&r->full_list[i], series, period); i++) {
+        if (r->full_list[i].whole && r->full_list[i].stated > stated)
+            return r->full_list[i].stated;
+    }
+    return 0;
+}
+
+bool sw_next_omission(const struct sw_registry *r, const struct sw_schema *s,
+                      const struct sw_stream *st, const struct sw_history *h, struct sw_ending *out)
+{
+    struct statement one;
+
+    while ((out->record = next_record(h, st, out->record)) != NULL) {
+        const sw_day day = sw_get16(out->record + AT_DAY);
+        uint32_t listed, omitted;
+
+        if (!sw_has_flag(out->record, REPLACED) || is_ending(out->record) ||
+            next_list(r, st, sw_period_start(st, day), sw_stated_of(out->record)) == 0)
+            continue;
+        read_statement(st, out->record, &one);
+        listed = last_listed(st, h, &one);
+        omitted = listed == 0 ? 0 : next_list(r, st, one.period, listed);
+        if (omitted == 0)
+            continue;
+        out->day = sw_zone_day(s->zone, omitted * SW_SECOND);
+        out->last_listed = day;
+        copy_key(st, &one, out);
+        return true;
+    }
+    return false;
+}
+
 const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
                                                 const struct sw_schema *s, uint32_t feed)
 {
@@ -612,7 +691,7 @@ const struct sw_full_list *sw_full_list_pending(const struct sw_registry *r,
     for (uint32_t i = 0; i < r->full_lists; i++) {
         const struct sw_full_list *l = &r->full_list[i];
 
-        if (!l->whole && s->streams[l->stream].feed_number == feed &&
+        if (!l->whole && s->streams[l->stream].feed_number == feed && !is_superseded(r, l) &&
             (newest == NULL || l->stated > newest->stated))
             newest = l;
     }

@@ -2,6 +2,7 @@
 #include "core/engine/state/frame/entries.h"
 #include "core/engine/state/frame/payers.h"
 #include "core/engine/state/records.h"
+#include "core/model/events/omissions.h"
 #include "core/model/register/members.h"
 #include <shouwang/model/replace.h>
 
@@ -188,20 +189,28 @@ static void add_rows(struct selecting *s)
     }
 }
 
-/* Adds the entries that the list has ended, unless a stop had said so before or a grant followed.
- */
-static void add_endings(struct selecting *s)
+/* Adds an entry that the list has ended, unless a stop had said so before or a grant followed. */
+static void add_ending(struct selecting *s, struct sw_ending *ending)
 {
     const struct sw_stream *st = s->stream;
+    const uint32_t person = person_of(st, ending->key);
+
+    if (!has_change(s, st->changed_by.stop, person, sw_stamp(ending->last_listed, 0)) &&
+        !has_change(s, st->changed_by.grant, person, sw_stamp(ending->day, 0)))
+        add(s, sw_stamp(ending->day, 0), ending->key);
+}
+
+static void add_endings(struct selecting *s)
+{
+    const struct sw_schema *schema = s->e->rules->schema;
+    const struct sw_history *h = sw_history_of(s->e, s->household);
     struct sw_ending ending = {.record = NULL};
 
-    while (sw_next_ending(s->e->rules->schema, st, sw_history_of(s->e, s->household), &ending)) {
-        const uint32_t person = person_of(st, ending.key);
-
-        if (!has_change(s, st->changed_by.stop, person, sw_stamp(ending.last_listed, 0)) &&
-            !has_change(s, st->changed_by.grant, person, sw_stamp(ending.day, 0)))
-            add(s, sw_stamp(ending.day, 0), ending.key);
-    }
+    while (sw_next_ending(schema, s->stream, h, &ending))
+        add_ending(s, &ending);
+    ending.record = NULL;
+    while (sw_next_omission(&s->e->registry, schema, s->stream, h, &ending))
+        add_ending(s, &ending);
 }
 
 bool sw_entries_differ(const struct sw_engine *e, uint32_t household, const struct sw_stream *st,

@@ -40,7 +40,7 @@ static sw_day sent_whole_on(const struct sw_engine *e, const struct sw_stream *l
 {
     const struct sw_schema *s = e->rules->schema;
 
-    for (uint32_t i = 0; i < e->registry.full_lists; i++) {
+    for (uint32_t i = e->registry.full_lists; i-- > 0;) {
         const struct sw_full_list *l = &e->registry.full_list[i];
 
         if (l->stream == list->id && l->whole && !l->is_part && is_current(e, list, l->period)) {
