@@ -20,7 +20,7 @@ manual_block() { sed -n "/^\`\`\`$1/,/^\`\`\`/{/^\`/!p}" "$top/daemon/doc/manual
 follow_the_manual() {
     manual_block yaml | sed "1i control: data/control
         s/10.0.0.8;Port=3306/127.0.0.1;Port=$department_port/" >"$subscriptions"
-    bill first 20 41000 | department
+    { bill first 20 41000 && change first "insutype = '310'"; } | department # an employee's insurance
     report=$(read_table --dry-run)
     like "$report" "columns: setl_id,certno,setl_time" "the dry run of the manual's example shows the columns"
     like "$report" "H20 周明" "and the family whose level would rise"
