@@ -21,5 +21,8 @@ struct sw_service *sw_rehearsal_open(struct sw_engine *engine, int64_t position,
                                      struct sw_ruleset *rules);
 /* Frees a service that sw_rehearsal_open() has created. */
 void sw_rehearsal_close(struct sw_service *p);
+/* Reports to the real service an emergency that a rehearsal has met in a file, which nobody has
+ * confirmed since. `event` is as a watcher saw it. Returns false if there is no capacity now. */
+bool sw_service_note_unconfirmed(struct sw_service *p, struct sw_str event);
 
 #endif

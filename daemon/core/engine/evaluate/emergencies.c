@@ -1,11 +1,10 @@
 /* emergencies.c - recognises emergencies that cannot become alerts. Whatever the obstacle is,
  * report() adds the review item for it.
  *
- * Nobody is texted at once about a file that waits for confirmation or cannot be opened, an input
- * without a readable type and subject or that its feed may not send, an event about an erased
- * person or from before go-live, or a form that shows its user the error. Nor about an event that
- * satisfies only a rule about an area, or a rule that needs other events too, or about a case
- * without an owner. */
+ * Nobody is texted at once about a file that cannot be opened, an input without a readable type and
+ * subject or that its feed may not send, an event about an erased person or from before go-live, or
+ * a form that shows its user the error. Nor about an event that satisfies only a rule about an
+ * area, or a rule that needs other events too, or about a case without an owner. */
 #include "core/engine/evaluate/emergencies.h"
 #include "base/personal/name.h"
 #include "base/text/scan.h"
@@ -236,6 +235,15 @@ bool sw_event_is_emergency(struct sw_engine *e, const struct sw_envelope *env)
 
 /* ---- accepted events ---------------------------------------------------------------------- */
 
+static void end_item(struct sw_engine *e, const struct sw_envelope *env, enum sw_obstacle obstacle)
+{
+    const struct sw_review_item *item =
+        sw_review_find_key(e, EMERGENCY_REVIEW, key_of_event(e, env, obstacle));
+
+    if (item != NULL && item->state == SW_REVIEW_WAITING)
+        sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
+}
+
 void sw_emergency_report_event(struct sw_engine *e, const struct sw_envelope *env,
                                enum sw_obstacle obstacle)
 {
@@ -245,6 +253,8 @@ void sw_emergency_report_event(struct sw_engine *e, const struct sw_envelope *en
         return;
     found = examine(e, env, SW_READ_ALL);
     found.key = key_of_event(e, env, obstacle);
+    if (found.cause.n > 0)
+        end_item(e, env, OBSTACLE_UNCONFIRMED);
     report(e, found);
 }
 
@@ -252,13 +262,8 @@ void sw_emergency_end(struct sw_engine *e, const struct sw_envelope *env)
 {
     if (!is_live(e) || watched_type(e, env) == NULL)
         return;
-    for (enum sw_obstacle obstacle = 0; obstacle < OBSTACLES; obstacle++) {
-        const struct sw_review_item *item =
-            sw_review_find_key(e, EMERGENCY_REVIEW, key_of_event(e, env, obstacle));
-
-        if (item != NULL && item->state == SW_REVIEW_WAITING)
-            sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
-    }
+    for (enum sw_obstacle obstacle = 0; obstacle < OBSTACLES; obstacle++)
+        end_item(e, env, obstacle);
 }
 
 /* Ends the items about a household's refused reports, now that an emergency of its own has taken
@@ -302,11 +307,11 @@ static uint64_t hash_of_subject(const struct sw_engine *e, uint32_t subject)
     return subject == SW_NONE ? 0 : sw_work_key(e, (struct sw_work){WORK_EMERGENCY, subject});
 }
 
-struct sw_str sw_emergency_input(const struct sw_engine *e, const struct sw_envelope *env,
-                                 enum sw_readable readable, struct sw_arena *arena)
+static struct sw_str input_of(const struct sw_engine *e, const struct sw_envelope *env,
+                              enum sw_readable readable, enum sw_obstacle obstacle,
+                              struct sw_arena *arena)
 {
-    const uint64_t key =
-        key_of_event(e, env, readable == SW_READ_ALL ? OBSTACLE_REFUSED : OBSTACLE_FATAL);
+    const uint64_t key = key_of_event(e, env, obstacle);
     struct sw_str body = SW_STR("");
     struct emergency found;
     struct sw_engine *view;
@@ -322,6 +327,36 @@ struct sw_str sw_emergency_input(const struct sw_engine *e, const struct sw_enve
                             (long long)hash_of_subject(e, found.subject), SW_STR_ARG(found.cause));
     sw_view_close(view);
     return body;
+}
+
+struct sw_str sw_emergency_input(const struct sw_engine *e, const struct sw_envelope *env,
+                                 enum sw_readable readable, struct sw_arena *arena)
+{
+    return input_of(e, env, readable, readable == SW_READ_ALL ? OBSTACLE_REFUSED : OBSTACLE_FATAL,
+                    arena);
+}
+
+bool sw_is_new_emergency(const struct sw_engine *e, const struct sw_envelope *env)
+{
+    struct emergency found;
+    struct sw_engine *view;
+
+    if (!is_live(e) || watched_type(e, env) == NULL || is_elsewhere(e, env->subject) ||
+        is_listed(e, key_of_event(e, env, OBSTACLE_PENDING)))
+        return false;
+    view = sw_view_open(e, e->rules, e->today);
+    found = examine(view, env, SW_READ_ALL);
+    sw_view_close(view);
+    return found.cause.n > 0 && (found.subject == SW_NONE ||
+                                 !sw_history_has(sw_history_of(e, found.subject),
+                                                 sw_event_key(&e->registry, env->source, env->id)));
+}
+
+struct sw_str sw_unconfirmed_input(const struct sw_engine *e, const struct sw_envelope *env,
+                                   struct sw_arena *arena)
+{
+    return sw_is_new_emergency(e, env) ? input_of(e, env, SW_READ_ALL, OBSTACLE_UNCONFIRMED, arena)
+                                       : SW_STR("");
 }
 
 enum sw_verdict sw_emergency_apply(struct sw_engine *e, const struct sw_input *in)

@@ -1,5 +1,5 @@
-/* emergency.h - lets the engine's owner report an emergency in an event that was refused.
- * Layer: engine. */
+/* emergency.h - lets the engine's owner report an emergency in an event that was refused, or
+ * whose file waits for confirmation. Layer: engine. */
 #ifndef ENGINE_EVALUATE_EMERGENCY_H
 #define ENGINE_EVALUATE_EMERGENCY_H
 
@@ -17,5 +17,10 @@ enum sw_readable {
  * reported before. */
 struct sw_str sw_emergency_input(const struct sw_engine *e, const struct sw_envelope *env,
                                  enum sw_readable readable, struct sw_arena *arena);
+/* Checks whether an event may be an emergency, and is neither stored nor pending. */
+bool sw_is_new_emergency(const struct sw_engine *e, const struct sw_envelope *env);
+/* Does what sw_emergency_input() does, for a new emergency in a file that nobody has confirmed. */
+struct sw_str sw_unconfirmed_input(const struct sw_engine *e, const struct sw_envelope *env,
+                                   struct sw_arena *arena);
 
 #endif

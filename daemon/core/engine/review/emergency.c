@@ -12,6 +12,8 @@ static const char *advice_for(uint8_t obstacle)
     case OBSTACLE_FATAL: return "这条数据让程序出错，请管机器的人查看内容";
     case OBSTACLE_ENDED: return "名册里这户已经没有人";
     case OBSTACLE_UNDELIVERED: return "短信没有送到，请打电话通知";
+    case OBSTACLE_UNCONFIRMED:
+        return "表格还没有确认导入，里面可能还有别的户，请县专班到“导入表格”里确认";
     default: return "程序出错，这户的重算或消息已暂停";
     }
 }

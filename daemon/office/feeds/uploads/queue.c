@@ -8,6 +8,7 @@
 #include "office/feeds/uploads/repeats.h"
 #include "office/feeds/uploads/uploads_internal.h"
 #include "service/config/config.h"
+#include "service/loop/rehearsal.h"
 #include <stdlib.h>
 
 /* An upload's file is deleted this long after its last change. */
@@ -16,6 +17,8 @@
 #define RECEIVING_PATIENCE (3600 * SW_SECOND)
 #define READY_PATIENCE     (14 * 86400 * SW_SECOND)
 #define RETRY              (5 * SW_SECOND)
+/* The time for reading a preview that has an emergency, before officers are texted. */
+#define EMERGENCY_PATIENCE (600 * SW_SECOND)
 /* Beyond these totals, the oldest finished uploads are deleted early. */
 #define KEPT_BYTES ((int64_t)4 << 30)
 enum { KEPT_UPLOADS = 2000, STARTS_MAX = 5 };
@@ -453,6 +456,20 @@ static void note_retractions(struct sw_uploads *all)
     }
 }
 
+/* Reports the emergencies that wait for a confirmation. A trial is not meant to get one, and nor is
+ * the operator's dry run of a file. */
+static void report_unconfirmed(struct sw_uploads *all)
+{
+    for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {
+        if (job->emergency.n == 0 || job->state != SW_UPLOAD_READY || job->is_confirmed ||
+            job->is_trial || (job->caller == SW_CALLER_LOCAL && !sw_upload_is_read(job)))
+            continue;
+        if (time_of(all) - job->changed >= EMERGENCY_PATIENCE &&
+            sw_service_note_unconfirmed(all->service, job->emergency))
+            job->emergency = SW_STR("");
+    }
+}
+
 static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
 {
     struct sw_uploads *all = SW_CONTAINER(w, struct sw_uploads, tick);
@@ -464,6 +481,7 @@ static void on_tick(struct ev_loop *loop, ev_timer *w, int events)
     answer_waiters(all, true);
     sw_uploads_sweep(all);
     note_retractions(all);
+    report_unconfirmed(all);
     advance(all);
 }
 

@@ -1,9 +1,11 @@
 /* offers.c - the calls through which inputs reach the service. Each checks the capacity, and hands
  * the input to its stages (stages.c) or to the list of rejected inputs. */
+#include "core/engine/evaluate/emergency.h"
 #include "core/engine/feeds/holds.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/register/register_rows.h"
 #include "entrance_internal.h"
+#include "service/loop/rehearsal.h"
 #include "service/loop/repeats.h"
 #include <shouwang/base/mem.h>
 
@@ -196,6 +198,22 @@ void sw_service_note_unknown_table(struct sw_service *p, struct sw_str feed, str
         sw_service_report_emergency(p, &o, SW_REFUSED_BAD_FIELD);
     }
     end_offer(p, &o);
+}
+
+bool sw_service_note_unconfirmed(struct sw_service *p, struct sw_str event)
+{
+    struct sw_offer o = {.kind = SW_IN_EVENT};
+    struct sw_str input = SW_STR("");
+
+    if (!has_capacity(p, &o))
+        return false;
+    sw_offer_set_body(&o, event, &p->open->arena);
+    if (o.is_valid)
+        input = sw_unconfirmed_input(p->engine, &o.event, &p->open->arena);
+    if (input.n > 0)
+        sw_service_apply_own(p, SW_IN_EMERGENCY, sw_service_now(p), input);
+    end_offer(p, &o);
+    return true;
 }
 
 bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o)

@@ -71,6 +71,24 @@ is "$(grep -c 'feed=应急局 refused_rows=1 ignored_cells=1' "$work/daemon.log"
 like "$(curl -s "http://127.0.0.1:$http_port/metrics")" 'shouwang_fields_ignored_total{feed="应急局"} 1' "the unknown cause is counted"
 for _ in 1 2; do post 户主证号,房屋情况 11010519491231002X,倒塌 >/dev/null; done
 becomes 2 "a table of that department with unknown titles is one too, once" emergencies
+
+# A table with a collapsed house is uploaded, and its preview is left open.
+leave() { # leave NAME DAY: uploads such a table without confirming it, and sets $upload
+    command_of C6 upload/send "$(printf '%s\n' 身份证号,受灾日期,损毁程度 "11010519491231002X,$2,倒塌" |
+        jq -Rsc --arg name "$1" '{key: $name, $name, size: utf8bytelength, data: @base64}')" >/dev/null
+    upload=$(jq .upload "$work/body")
+    shouwang upload show "$upload" --wait >/dev/null 2>&1
+}
+unconfirmed() { shouwang review list --format json | grep -o 还没有确认导入 | wc -l; }
+leave 倒房一.csv 2026-11-22
+leave 倒房二.csv 2026-11-22
+shouwang upload confirm "$upload" >/dev/null 2>&1
+leave 倒房三.csv 2026-11-23
+is "$(unconfirmed)" 0 "its sender has time to read the preview"
+advance 660
+becomes 1 "then it is an emergency, unless another file has brought the row" unconfirmed
+shouwang upload confirm "$upload" >/dev/null 2>&1
+becomes 0 "the confirmation ends the item" unconfirmed
 stop_daemon
 is "$daemon_status" 0 "the daemon stops cleanly"
 done_testing

@@ -4,6 +4,7 @@
  * refused rows, its third the changes of the register, and the others hold the entries of
  * consequence.h. */
 #include "base/os/log.h"
+#include "core/engine/evaluate/emergency.h"
 #include "office/feeds/uploads/preview/consequence.h"
 #include "office/feeds/uploads/preview/findings.h"
 #include "office/feeds/uploads/repeats.h"
@@ -64,6 +65,7 @@ static struct sw_str summarise(struct sw_uploads *all, const struct sw_consequen
     sw_jw_flag(&w, "has_doubts", doubts != 0);
     sw_jw_member_int(&w, "outdated", job->outdated);
     sw_jw_member_int(&w, "similar", job->similar);
+    sw_jw_member(&w, "emergency", job->emergency);
     sw_jw_key(&w, "counts");
     SW_PUT_OBJECT(&out, PREVIEW);
     sw_jw_end(&w);
@@ -118,6 +120,7 @@ static bool add_refusal(void *found, struct sw_str row)
 struct witness {
     struct sw_watcher watcher;
     const struct sw_service *service;
+    struct sw_upload_job *job;
     struct sw_findings *findings;
     struct sw_family_states *families; /* before the first change, or NULL until then */
 };
@@ -137,6 +140,8 @@ static void before_event(struct sw_watcher *watcher, const struct sw_offer *o, s
     watcher->compared = findings->compared;
     if (!sw_findings_expect_repeat(w->findings) && !sw_str_is(o->event.type, SW_IMPORT_BEGIN))
         record_families(w);
+    if (w->job->emergency.n == 0 && sw_is_new_emergency(sw_service_engine(w->service), &o->event))
+        w->job->emergency = sw_arena_str(&w->job->arena, o->body);
 }
 
 static void after_event(struct sw_watcher *watcher, bool is_accepted)
@@ -154,8 +159,8 @@ static int rehearse(void *uploads)
     struct sw_upload_job *job = all->current;
     struct sw_sealed_file file = {all, job->id, SW_PART_PREVIEW, STDOUT_FILENO, 0};
     const struct sw_engine *e = sw_service_engine(all->service);
-    struct witness witness = {{.before = before_event, .after = after_event},
-                              .service = all->service};
+    struct witness witness = {
+        {.before = before_event, .after = after_event}, .service = all->service, .job = job};
     struct sw_consequences found = {0};
     struct sw_findings *findings;
     struct sw_str entries;
@@ -226,6 +231,7 @@ static bool take_result(struct sw_uploads *all, struct sw_upload_job *job, bool 
     job->losses = sw_json_int(summary, "losses");
     job->outdated = sw_json_int(summary, "outdated");
     job->similar = sw_json_int(summary, "similar");
+    job->emergency = sw_json_text(summary, "emergency");
     COUNT(REFUSED) = sw_json_int(sw_json_get(summary, "counts"), "refused_count");
     *has_doubts = sw_json_is_true(summary, "has_doubts");
     return true;
@@ -270,7 +276,7 @@ void sw_previewing_start(struct sw_uploads *all)
     struct sw_sealed_file file;
     bool is_started = false;
 
-    job->preview = SW_STR("");
+    job->preview = job->emergency = SW_STR("");
     job->waiting = SW_STR("");
     sw_repeats_expect(all);
     all->previewer = (struct sw_subprocess){
