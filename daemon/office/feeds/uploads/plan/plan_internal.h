@@ -35,6 +35,8 @@ struct sw_plan_size {
     uint32_t fields;   /* the number of those fields */
     uint32_t counted;  /* the most rows that it has in one file */
     uint32_t persons;  /* the different persons whom the files put into it */
+    uint32_t leavers;  /* its members whom the files put into another household */
+    bool is_stated;    /* a row gives the size, rather than counting it */
 };
 
 /* The first row that had a subject. */
@@ -105,6 +107,9 @@ void sw_plan_declare_whole(struct sw_table_plan *plan, struct sw_engine *view);
 /* Notes a household's row whose size was counted. Ignores other rows. */
 void sw_plan_note_size(struct sw_table_plan *plan, struct sw_engine *view,
                        const struct sw_envelope *env);
+/* Notes the first row of the person with this id, if it moves the person out of a household. */
+void sw_plan_note_move(struct sw_table_plan *plan, struct sw_engine *view,
+                       const struct sw_envelope *env, struct sw_str id);
 /* Adds a closing event if the household, which plan->size must have, may have got a wrong size. */
 void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, uint32_t household);
 

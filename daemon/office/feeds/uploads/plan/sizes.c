@@ -3,9 +3,10 @@
  * If a table has no column for the size, the parser counts the household's rows, and multiplies
  * amounts per head by that number. The model never lowers a size for that
  * (model/register/derived.c). Here the members whom other files have brought are added in a closing
- * event. Only a whole list makes that size exact, so that it may also fall. */
+ * event. The size falls only in a whole list, or by the members who move to another household. */
 #include "base/text/number.h"
 #include "base/text/scan.h"
+#include "core/engine/state/facts.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/details.h"
 #include "core/model/events/imported.h"
@@ -94,33 +95,76 @@ void sw_plan_note_size(struct sw_table_plan *plan, struct sw_engine *view,
     struct sw_plan_size *size;
     uint32_t household;
 
-    if (counted < 1 || counted > MEMBERS_MAX || !sw_str_drop_front(&id, "household/") ||
-        !is_counted(env->whole, sw_json_get(env->data, "members_n")))
+    if (counted < 1 || counted > MEMBERS_MAX || !sw_str_drop_front(&id, "household/"))
         return;
     household = sw_registry_household(r, id);
     if (household == SW_NONE ||
         (plan->is_other_part && !sw_household_is_current(&r->household[household])))
         return;
     size = SW_ELEMENT(plan->size, household);
+    if (!is_counted(env->whole, sw_json_get(env->data, "members_n"))) {
+        size->is_stated = true;
+        return;
+    }
     size->counted = counted > size->counted ? (uint32_t)counted : size->counted;
     keep_row(plan, size, env);
+}
+
+void sw_plan_note_move(struct sw_table_plan *plan, struct sw_engine *view,
+                       const struct sw_envelope *env, struct sw_str id)
+{
+    const struct sw_registry *r = &view->registry;
+    const struct sw_str to = sw_json_text(env->data, "household");
+    const uint32_t person = sw_registry_person(r, id);
+    const struct sw_person *p = person == SW_NONE ? NULL : &r->person[person];
+    struct sw_plan_size *size;
+
+    /* The form that moves a person by hand corrects both sizes itself. */
+    if (p == NULL || to.n == 0 || !sw_person_is_member(p) || p->listed_in != p->household ||
+        sw_registry_household(r, to) == p->household || sw_local_day(view, env->time) < p->since)
+        return;
+    size = SW_ELEMENT(plan->size, p->household);
+    size->leavers++;
+    size->time = env->time > size->time ? env->time : size->time;
+}
+
+/* Returns the household's known size without the members who move out, or 0 if none do or the
+ * files give the size themselves. */
+static uint32_t size_without_leavers(struct sw_engine *view, const struct sw_plan_size *size,
+                                     uint32_t household)
+{
+    struct sw_value known;
+    struct sw_facts all;
+
+    if (size->leavers == 0 || size->is_stated)
+        return 0;
+    sw_facts_of_household(view, household, &all);
+    known = sw_fact_named(&all, "members_n").value;
+    return known.kind == SW_KINT && known.i > size->leavers ? (uint32_t)known.i - size->leavers : 0;
 }
 
 void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, uint32_t household)
 {
     const struct sw_plan_size *size = &plan->size.at[household];
     const struct sw_str id = sw_household_id(view, household);
+    const uint32_t rest = size_without_leavers(view, size, household);
+    const bool is_exact = plan->is_whole || rest > 0;
     uint32_t n = size->persons + count_others(plan, &view->registry, household);
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     struct sw_json *row;
 
     n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
-    if (size->row.n == 0 || (n == size->counted && !plan->is_whole) ||
-        sw_json_parse(&view->arena, size->row, &row, NULL) != SW_OK)
+    if (!plan->is_whole || size->row.n == 0)
+        n = n > rest ? n : rest;
+    if ((size->row.n == 0 && rest == 0) || (n == size->counted && !is_exact) ||
+        sw_json_parse(&view->arena,
+                      size->row.n > 0 ? size->row : SW_STR("{\"data\":{\"members_n\":1}}"), &row,
+                      NULL) != SW_OK)
         return;
     /* Even in a whole list, one row with a blank size may stand for a family of any size. */
-    if (n == 1 && sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW)))
+    if (n == 1 && rest != 1 &&
+        sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW)))
         return;
     resize(&view->arena, row, n);
     sw_cloudevent_begin(&w, SW_STR(SW_SIZE_EVENT), SW_STR(SW_REGISTER_SOURCE),
@@ -129,7 +173,7 @@ void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, ui
     sw_cloudevent_time(&w, "time", size->time, 0);
     sw_cloudevent_time(&w, "recordedtime", size->time, 0);
     for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
-        if (plan->is_whole && sw_str_is(m->key, SW_INFERRED))
+        if (is_exact && sw_str_is(m->key, SW_INFERRED))
             continue;
         sw_jw_key_str(&w, m->key);
         sw_jw_value(&w, m);
