@@ -12,7 +12,7 @@ rules:
     let:
       lost: disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss)
       farm_lost: farm.loss.within(days(365)).sum(amount)
-      cost: lost + farm_lost * 0.7 - insurance.paid.within(days(365)).sum(amount) # 庄稼、牲口还能收一些，算七成
+      cost: lost + farm_lost * 0.7 - year_payouts # 庄稼、牲口还能收一些，算七成
     when: cost > 0
     score: 100 * (cost / means)
     sms: 受灾损失大
@@ -27,7 +27,7 @@ rules:
     let:
       lost: >-
         disaster.loss.within(days(365)).sum(loss) + farm.loss.within(days(365)).sum(amount)
-        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - insurance.paid.within(days(365)).sum(amount)
+        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - year_payouts
     when: "lost > 0 && lost >= (hh.kind in poor_kinds ? p.loss_line_poor : p.loss_line_other)"
     level: yellow
     ask: 1

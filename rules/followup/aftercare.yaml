@@ -44,7 +44,7 @@ rules:
     help: 因病欠的债到了规定的数；一年自付到了这个数的，走访时问一问。
     source: 入户调查的欠债分档；欠得多的分期分批救助
     let:
-      paid: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)
+      paid: medical.bill.within(days(365)).sum(self_paid) - year_refunds
     # 只问一年里自付到了这个数的户
     when: (known(hh.medical_debt) || (paid >= p.debt_line && !is_beyond_aid)) && hh.medical_debt >= p.debt_line
     office: 乡镇民政办、乡镇医保窗口
@@ -106,11 +106,11 @@ rules:
     help: 监测对象和收入不高的户，看病、上学或受灾的花销过了起赔的线。
     source: 各县自办，以保险合同为准；条件照魏县：因病、因学、因灾的花销过线，收入又不高
     let:
-      illness: medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount)
+      illness: medical.bill.within(days(365)).sum(self_paid) - year_refunds
       schooling: edu.fee.within(days(365)).sum(self_paid) - edu.aid.within(days(365)).sum(amount)
       harm: >-
-        disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss) -
-        insurance.paid.within(days(365)).sum(amount)
+        disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss)
+        - year_payouts
     when: >-
       (illness > p.cover_line || schooling > p.cover_line || harm > p.cover_line) && !is_beyond_aid
       && (hh.monitored.orValue(false) || income_known <= p.income_line * p.cover_income * heads)

@@ -307,7 +307,8 @@ rules:
         && (tekun.listed.exists(person == member.id) || dibao.listed.exists(person == member.id))
       bills: illness_bills.where(person == member.id)
       refunds: medical.refund.within(days(365)).where(person == member.id)
-      paid: math.greatest(0, bills.sum(self_paid) - refunds.sum(amount))
+      refunded: refunds.up_to(medical.bill.where(person == member.id), self_paid).sum(amount)
+      paid: math.greatest(0, bills.sum(self_paid) - refunded)
       unaided: >-
         bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)
     when: is_entitled && paid > 0
@@ -433,7 +434,7 @@ rules:
       # 急难不先查家产。只有已经查明家产超标、扣掉花销和损失还不低于平均收入的，才谈不上基本生活有困难
       harm: >-
         disaster.loss.within(days(365)).sum(loss) + farm.loss.within(days(365)).sum(amount)
-        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - insurance.paid.within(days(365)).sum(amount)
+        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - year_payouts
       left_over: income_known - rigid - math.greatest(0, harm)
       can_cope: (!passes_assets && left_over >= p.average_income * heads).orValue(false)
     when: "!is_beyond_aid && ((had_emergency && !can_cope) || cannot_bear_costs)"
@@ -445,7 +446,7 @@ rules:
       {{had_emergency ? "近12个月遇到火灾、意外或大病"
       : "必需的支出超过了承受能力"}}；{{income_text}}，有记录的刚性支出{{rigid}}元。基本生活暂时有严重困难的可以申请
 
-names: {all_unable: 全家都没有劳动能力, pensioners: 领养老金的人数, pensions: 基础养老金合计,
+names: {refunded: 本人的报销, all_unable: 全家都没有劳动能力, pensioners: 领养老金的人数, pensions: 基础养老金合计,
   lacks_means: 没有生活来源, has_severe: 有重病或重残的人, qualifies_by_family: 按全家收入符合,
   qualifies_by_own_income: 按本人收入符合, is_registered_tekun: 名册上全家是特困人员, is_listed: 在低保名单上,
   is_covered: 已有低保或特困供养, may_be_covered: 可能已由户主代领, is_severe: 本人重病或重残,

@@ -26,7 +26,7 @@ macros:
   # 页面、表格、低不低于监测线和消除风险用这个数。
   # 吃住不减：监测线就是留给吃住的。认定刚性支出困难家庭要另加生活支出，见 benefits.yaml
   rigid_medical: >-
-    math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - medical.refund.within(days(365)).sum(amount))
+    math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - year_refunds)
   rigid_school: >-
     math.greatest(0, edu.fee.within(days(365)).sum(self_paid) - edu.aid.within(days(365)).sum(amount))
   rigid_recorded: spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)

@@ -42,7 +42,7 @@ macros:
 
   # ---- 低保、低保边缘的收入：扣减住院和慢特病的自付。去世的人花掉的照样扣
   illness_bills: medical.bill.within(days(365)).where((kind != "outpatient").orValue(true))
-  illness_costs: math.greatest(0, illness_bills.sum(self_paid) - medical.refund.within(days(365)).sum(amount))
+  illness_costs: math.greatest(0, illness_bills.sum(self_paid) - year_refunds)
   income_assessed: income_known - illness_costs * p.dibao_deduction
   is_below_dibao: income_assessed < dibao_limit
   is_below_margin: margin.listed.exists() || income_assessed < margin_limit

@@ -104,3 +104,11 @@ tests:
       - {on: 2024-06-03, area: 石桥村, disaster.hail: {severity: 3}}
       - {on: 2024-06-12, area: 石桥村, disaster.area: {affected: 40}}
     expect: {2024-06-11: off, 2024-06-12: on}
+  - rule: disaster_loss
+    name: 去年的赔付不抵今年的灾损
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    events:
+      - {on: 2024-07-01, disaster.loss: {loss: 12000}}
+      - {on: 2024-10-15, insurance.paid: {amount: 10000}}
+      - {on: 2025-08-01, disaster.loss: {loss: 9000}}
+    expect: {2024-10-15: 10, 2025-07-01: off, 2025-08-01: 45, 2025-10-16: 45}

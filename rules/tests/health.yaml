@@ -15,6 +15,23 @@ tests:
       2024-04-01: {points: 10, message: 近12个月看病自家花了2000元（报销已扣除，确诊大病的算上误工）},
       2025-03-01: off}
   - rule: hospital_bills
+    name: 去年那笔过了期，它的报销不抵今年的；今年的报销照扣
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    events:
+      - {on: 2024-03-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 20000}}
+      - {on: 2024-06-01, medical.refund: {person: 张三, payer: relief, amount: 15000}}
+      - {on: 2025-03-10, medical.bill: {person: 李四, kind: inpatient, self_paid: 14000}}
+      - {on: 2025-04-01, medical.refund: {person: 李四, payer: relief, amount: 2000}}
+    expect: {2025-02-28: 25, 2025-03-01: off, 2025-03-10: 70, 2025-04-01: 60, 2025-06-02: 60}
+  - rule: bills_over_line
+    name: 年初报的是去年的账，不抵今年的
+    household: {kind: out}
+    events:
+      - {on: 2024-12-20, medical.bill: {person: 张三, kind: inpatient, self_paid: 4500}}
+      - {on: 2025-01-15, medical.refund: {person: 张三, payer: relief, amount: 4000}}
+      - {on: 2025-02-10, medical.bill: {person: 张三, kind: inpatient, self_paid: 6000}}
+    expect: {2025-02-09: off, 2025-02-10: on}
+  - rule: hospital_bills
     name: 全报销了就没有花销；确诊大病加三成年收入
     household: {kind: none, income_12m: 40000, cushion: 1}
     events:

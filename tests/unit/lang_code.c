@@ -302,6 +302,8 @@ static void test_horizon(void)
          "2024-03-11"},
         {"work.lost.unless(work.hired, person).older_than(days(90)).count()", "2024-04-14",
          "2024-04-14"},
+        {"disaster.loss.within(days(40)).up_to(income.record, amount).sum(loss)", "2024-03-21",
+         "2024-03-21"},
         {"visit.done.days_since() > 60", "2024-04-09", "2024-04-10"},
         {"visit.done.days_since()", "2024-03-11", "2024-03-11"},
         {"today - hh.monitored_since >= days(40)", "2024-03-12", "2024-03-12"},

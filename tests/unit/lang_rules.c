@@ -89,6 +89,15 @@ static const struct {
     {"years_since(hh.income_12m)", "13: years_since() takes a date, it is given amount (yuan)"},
     {"medical.bill.where(years_since(\"2004-03-10\") > 3).count()",
      "20: conditions on events cannot look at today; use within(…), older_than(…) or between(…)"},
+    /* up_to: the income of 02-10 stands for a refund of 3000 */
+    {"income.record.up_to(medical.bill, self_paid).sum(amount)", "3000"},
+    {"income.record.within(days(30)).up_to(medical.bill, self_paid).sum(amount)", "550.55"},
+    {"income.record.within(days(31)).up_to(medical.bill, self_paid).sum(amount)", "1150.55"},
+    {"income.record.up_to(disaster.loss, loss).sum(amount)", "0"},
+    {"income.record.up_to(medical.bill.where(kind == \"chronic\"), total).sum(amount)", "1400"},
+    {"disaster.loss.up_to(income.record, amount).sum(loss)", "3000"},
+    {"disaster.loss.up_to(income.record, amount).up_to(medical.bill, self_paid).sum(loss)",
+     "8450.55"},
     /* unless */
     {"work.lost.unless(work.hired).count()", "1"},
     {"work.lost.unless(work.hired, person).count()", "2"},

@@ -80,7 +80,8 @@ struct window {
 enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
 
 /* A compiled S.unless(T, key) step: an event of S stops counting once a matching event of T
- * follows. `stream` is the id of T. */
+ * follows. `stream` is the id of T. It also stands for S.up_to(T, field), with that field of T in
+ * `other_key`. */
 struct ending {
     uint16_t stream;
     uint32_t source;
@@ -89,6 +90,7 @@ struct ending {
      * Both are -1 if no key is given. */
     int16_t key, other_key;
     bool is_timed; /* relief ends trouble, so the same day is not enough */
+    bool is_cap;   /* the step is up_to() */
     uint64_t need;
     struct code *where[WHERES_MAX];
     uint8_t n_wheres;
@@ -118,6 +120,7 @@ struct read {
     uint64_t need;
     uint16_t stream;
     bool partial;
+    bool is_capped;    /* it has an up_to() */
     uint8_t selection; /* an enum sw_read_selection */
     /* How the events are grouped: STEP_NONE (not at all) or STEP_BY_MONTH. */
     uint8_t by;

@@ -17,6 +17,7 @@ enum step {
     STEP_ENDS,
     STEP_WHERE,
     STEP_UNLESS,
+    STEP_UP_TO,
     STEP_WITH_FORMER,
     STEP_ENDED,
     /* The stream method map(e, …), which computes from each event the value that a following

@@ -65,11 +65,12 @@ static const struct choice fixed_choices[] = {
 /* The sums that can be taken net of aid. The aid is in the field `amount` of its records. */
 static const struct {
     const char *record, *field, *aid;
+    bool follows; /* the aid repays earlier costs, and so cannot offset later ones */
 } net_sums[] = {
-    {"medical.bill", "self_paid", "medical.refund"},
-    {"edu.fee", "self_paid", "edu.aid"},
-    {"disaster.loss", "loss", "insurance.paid"},
-    {"farm.loss", "amount", "insurance.paid"},
+    {"medical.bill", "self_paid", "medical.refund", true},
+    {"edu.fee", "self_paid", "edu.aid", false},
+    {"disaster.loss", "loss", "insurance.paid", true},
+    {"farm.loss", "amount", "insurance.paid", true},
 };
 
 /* The number of workers, which few registers state. Most give each member's ability to work. */
@@ -122,7 +123,9 @@ static void add_measures(struct choices *c, const struct sw_stream *st, const st
             continue;
         net.name = TEXT_OF(c, "net.%s", name);
         net.label = TEXT_OF(c, "%s合计，扣除%s", label, SW_LABEL_OR_NAME(aid).p);
-        net.aid = aid->name.p;
+        net.aid = net_sums[i].follows
+                      ? TEXT_OF(c, "%s.up_to(%s, %s)", aid->name.p, st->name.p, name)
+                      : aid->name.p;
         *SW_ADD(c->all) = net;
     }
     one.name = TEXT_OF(c, "max.%s", name);

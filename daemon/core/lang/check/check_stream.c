@@ -155,10 +155,11 @@ static int32_t key_field(struct checker *ck, const struct node *n,
     return -1;
 }
 
-/* Type-checks the first argument of unless(), the stream whose events cancel earlier ones. It may
- * have where() filters but no other methods. Returns that stream, or NULL after an error. */
-static const struct sw_stream_decl *ending_stream(struct checker *ck, struct node **slot)
+/* Type-checks the first argument of unless() or up_to(), which is another stream. It may have
+ * where() filters but no other methods. Returns that stream, or NULL after an error. */
+static const struct sw_stream_decl *other_stream(struct checker *ck, struct node *call)
 {
+    struct node **slot = &call->arg[1];
     const struct sw_type *t = sw_check_node(ck, slot);
     const struct node *n = sw_skip_alias(*slot);
 
@@ -169,14 +170,14 @@ static const struct sw_stream_decl *ending_stream(struct checker *ck, struct nod
     if (t->form == TYPE_STREAM && n->kind == N_IDENT && n->bind == BIND_STREAM)
         return t->stream;
     sw_check_error_at(ck, (*slot)->start,
-                      _("unless() takes an event stream, at most with a "
-                        "where(...)"));
+                      _("%.*s() takes an event stream, at most with a where(...)"),
+                      SW_STR_ARG(call->name));
     return NULL;
 }
 
 static const struct sw_type *unless(struct checker *ck, struct node *n)
 {
-    const struct sw_stream_decl *ending = ending_stream(ck, &n->arg[1]);
+    const struct sw_stream_decl *ending = other_stream(ck, n);
     const struct sw_stream_decl *stream = stream_of(n)->stream;
     int32_t a;
     int32_t b;
@@ -196,6 +197,19 @@ static const struct sw_type *unless(struct checker *ck, struct node *n)
         return &sw_error_type;
     }
     return stream_of(n);
+}
+
+static const struct sw_type *up_to(struct checker *ck, struct node *n)
+{
+    const struct sw_stream_decl *costs = other_stream(ck, n);
+    const int32_t field = costs == NULL ? -1 : key_field(ck, n->arg[2], costs);
+
+    if (field < 0)
+        return &sw_error_type;
+    if (sw_type_is(costs->fields[field].type, SW_KMONEY))
+        return stream_of(n);
+    sw_check_error(ck, n->arg[2], _("%.*s is no amount of money"), SW_STR_ARG(n->arg[2]->name));
+    return &sw_error_type;
 }
 
 static const struct sw_type *groups(struct checker *ck, const struct sw_stream_decl *stream)
@@ -330,6 +344,7 @@ static const struct step_rule steps[] = {
     {"ends_within", STEP_ENDS, 1, 1, false, by_end},
     {"where", STEP_WHERE, 1, 1, false, where},
     {"unless", STEP_UNLESS, 1, 2, false, unless},
+    {"up_to", STEP_UP_TO, 2, 2, false, up_to},
     {"including_former", STEP_WITH_FORMER, 0, 0, false, same_stream},
     {"ended", STEP_ENDED, 0, 0, false, same_stream},
     {"by_month", STEP_BY_MONTH, 1, 1, false, by_month},

@@ -154,7 +154,7 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     struct ending *ending;
 
     if (r->n_endings == ENDINGS_MAX) {
-        too_many(e, "unless()", ENDINGS_MAX);
+        too_many(e, "unless(), up_to()", ENDINGS_MAX);
         return;
     }
     ending = &r->ending[r->n_endings++];
@@ -168,7 +168,11 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     ending->is_timed = n->type->stream->is_trouble && from->symbol->stream->is_relief;
     note_retention(r, from->symbol->stream);
     sw_set_add(&e->uses->streams, ending->stream);
-    if (n->n_args > 2) {
+    if (n->index == STEP_UP_TO) {
+        r->is_capped = ending->is_cap = true;
+        ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
+        ending->need |= UINT64_C(1) << ending->other_key;
+    } else if (n->n_args > 2) {
         ending->key = (int16_t)sw_stream_field_index(n->type->stream, n->arg[2]->name);
         ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
         /* The type checker has verified that both streams have the field that unless() uses to
@@ -224,7 +228,8 @@ static void add_steps(struct emitter *e, const struct node *n, struct read *r,
     for (n = sw_skip_alias(n); n->kind != N_IDENT && !e->failed; n = sw_skip_alias(n->arg[0])) {
         switch ((enum step)n->index) {
         case STEP_WHERE: add_where(e, n->arg[1], r->where, &r->n_wheres, &r->need); break;
-        case STEP_UNLESS: add_ending(e, n, r); break;
+        case STEP_UNLESS:
+        case STEP_UP_TO: add_ending(e, n, r); break;
         case STEP_WITH_FORMER: r->selection = SW_SELECT_WITH_FORMER; break;
         case STEP_ENDED: r->selection = SW_SELECT_ENDED; break;
         case STEP_MAP: *projected = n->arg[1]; break;
@@ -267,8 +272,21 @@ static void note_absences(struct emitter *e, const struct read *r)
         counts |= r->window[i].step == STEP_OLDER && r->n_endings == 0;
     if (counts)
         sw_emit_absence(e, r->stream, 0);
-    for (uint32_t i = 0; i < r->n_endings; i++)
-        sw_emit_absence(e, r->ending[i].stream, r->stream);
+    for (uint32_t i = 0; i < r->n_endings; i++) {
+        if (!r->ending[i].is_cap)
+            sw_emit_absence(e, r->ending[i].stream, r->stream);
+    }
+}
+
+/* Reports an error if the query has an up_to() that it cannot apply. */
+static void check_cap(struct emitter *e, const struct node *fold, const struct read *r)
+{
+    if (!r->is_capped || e->failed ||
+        (r->folding.fold == FOLD_SUM && r->folding.kind == SW_KMONEY && r->end < 0))
+        return;
+    sw_diag_add(e->diag, SW_ERROR, sw_text_place(e->diag, &e->tree->text, fold->start),
+                _("up_to() is for a sum of money, without open() or ends_within()"));
+    e->failed = true;
 }
 
 /* ---- groups ------------------------------------------------------------------------------- */
@@ -380,6 +398,7 @@ uint32_t sw_plan_read(struct emitter *e, const struct node *fold)
     if (step == FOLD_LATEST && r->folding.field < 0 && r->folding.value == NULL)
         r->need = r->n_fields == 64 ? UINT64_MAX : (UINT64_C(1) << r->n_fields) - 1;
     note_absences(e, r);
+    check_cap(e, fold, r);
     if (e->failed)
         return UINT32_MAX;
     if (e->l->n_reads >= READS_MAX) {

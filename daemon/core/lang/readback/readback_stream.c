@@ -124,6 +124,21 @@ static void describe_unless(struct readback *t, const struct node *n)
         describe_same(t, n->type->stream, n->arg[2]->name);
 }
 
+/* Describes up_to(). Of several in a row, each later one is added to the first. */
+static void describe_cap(struct readback *t, const struct node *n)
+{
+    const struct sw_stream_decl *costs = first_of(n->arg[1])->symbol->stream;
+    const struct node *before = sw_skip_implicit(n->arg[0]);
+
+    sw_readback_text(t, before->kind == N_CALL && before->index == STEP_UP_TO
+                            ? "（加上"
+                            : "（最多算到同期在它以前的");
+    describe_chosen(t, n->arg[1]);
+    sw_readback_field(t, costs->fields, costs->n_fields,
+                      (size_t)sw_stream_field_index(costs, n->arg[2]->name));
+    sw_readback_text(t, "）");
+}
+
 static void describe_chosen(struct readback *t, const struct node *n)
 {
     n = sw_skip_implicit(n);
@@ -146,6 +161,7 @@ static void describe_chosen(struct readback *t, const struct node *n)
         break;
     case STEP_WHERE: describe_condition(t, n->type->stream, n->arg[1]); break;
     case STEP_UNLESS: describe_unless(t, n); break;
+    case STEP_UP_TO: describe_cap(t, n); break;
     case STEP_WITH_FORMER: sw_readback_text(t, "（连同已故、已迁出成员的）"); break;
     case STEP_ENDED: sw_readback_text(t, "中已停止的"); break;
     case STEP_BY_MONTH: sw_readback_text(t, "（按月）"); break;

@@ -78,6 +78,8 @@ static void gather(struct reading *g, const struct folding *f, struct gather *a,
         a->doubt = sw_value_worse(a->doubt, doubt);
     if (sw_value_undefined(doubt))
         return;
+    if (g->read->is_capped && v.kind == SW_KMONEY)
+        v.i = sw_reading_take_room(g, v.i);
     switch ((int)f->fold) {
     case FOLD_SUM:
     case FOLD_AVG: add_to_sum(a, v); break;

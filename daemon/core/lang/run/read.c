@@ -218,6 +218,7 @@ struct ends {
     /* The cancelling events, that is, those of the stream T in S.unless(T), oldest first. */
     struct end *at;
     size_t n, cap;
+    size_t used; /* for up_to(): how many of them are in the reading's `room` already */
 };
 
 static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need,
@@ -252,7 +253,7 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
 {
     struct sw_value fields[SW_STREAM_FIELDS_MAX];
     struct sw_cursor c = open_stream(g, e->stream, e->need, fields, true);
-    struct ends out = {NULL, 0, 0};
+    struct ends out = {};
 
     while (next_event(g, &c)) {
         struct sw_value v = holds(g, e->where, e->n_wheres, &c, e->source);
@@ -305,6 +306,37 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
     }
 }
 
+/* ---- up_to() ------------------------------------------------------------------------------ */
+
+/* Applies S.up_to(T, field), by which refunds S count only as far as earlier costs T in the same
+ * windows are still open. Adds to g->room the costs up to the day of the refund at the cursor. */
+static void make_room(struct reading *g, const struct limits *l, struct ends *costs,
+                      const struct sw_cursor *c)
+{
+    const sw_day last = (sw_day)(sw_latest_stamp(c->day, c->moment) >> 16);
+
+    for (; costs->used < costs->n && costs->at[costs->used].day <= last; costs->used++) {
+        const struct end *cost = &costs->at[costs->used];
+        const struct span s = span_of(g, l, &(struct sw_cursor){.day = cost->day});
+        int64_t room;
+
+        if (s.out <= s.in || s.out <= g->frame->today)
+            continue;
+        sw_reading_changes_on(g, s.in > g->frame->today ? s.in : s.out);
+        if (s.in <= g->frame->today && cost->doubt.kind == SW_KBOOL &&
+            cost->key.kind == SW_KMONEY && !ckd_add(&room, g->room, cost->key.i))
+            g->room = room;
+    }
+}
+
+int64_t sw_reading_take_room(struct reading *g, int64_t fen)
+{
+    const int64_t room = g->room > 0 ? g->room : 0;
+    const int64_t taken = fen < room ? fen : room;
+
+    return ckd_sub(&g->room, g->room, taken) ? 0 : taken;
+}
+
 /* ---- the pass over the events ------------------------------------------------------------- */
 
 void sw_reading_changes_on(struct reading *g, int64_t day)
@@ -330,7 +362,7 @@ struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
 
 /* Processes one event of a query: adds it to the aggregate if it passes the time windows and
  * conditions today, and records the next day on which it starts or stops passing them. */
-static void take(struct reading *g, const struct limits *l, const struct ends *ends,
+static void take(struct reading *g, const struct limits *l, struct ends *ends,
                  const struct sw_cursor *c)
 {
     const struct read *r = g->read;
@@ -344,8 +376,12 @@ static void take(struct reading *g, const struct limits *l, const struct ends *e
     if (v.kind == SW_KBOOL && !v.b)
         return;
     g->frame->event_source = r->source;
-    for (uint32_t i = 0; i < r->n_endings; i++)
-        apply_ends(g, &r->ending[i], &ends[i], c, &s, &doubt);
+    for (uint32_t i = 0; i < r->n_endings; i++) {
+        if (r->ending[i].is_cap)
+            make_room(g, l, &ends[i], c);
+        else
+            apply_ends(g, &r->ending[i], &ends[i], c, &s, &doubt);
+    }
     if (s.out <= s.in || s.out <= g->frame->today)
         return;
     if (s.in > g->frame->today) {
