@@ -105,6 +105,45 @@ bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
     return true;
 }
 
+/* ---- the ids of recorded measures ---------------------------------------------------------- */
+
+enum route { BY_FORM, BY_TEXT, BY_BOTH };
+
+/* Returns the id of the measure that was recorded when the case had this many steps. */
+static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, uint32_t steps,
+                                enum route route)
+{
+    static const char *const ending[] = {"", "/text", "/both"};
+
+    return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, ending[route]);
+}
+
+/* Returns the id of a recorded measure if it came by this route on this case, or an empty text. */
+static struct sw_str id_if_by(struct sw_engine *e, const struct sw_case *c,
+                              const struct sw_records *r, enum route route)
+{
+    for (uint32_t steps = c->steps; steps > 0; steps--) {
+        const struct sw_str id = measure_id(e, c, steps, route);
+
+        if (sw_own_event_key(e, r->stream, id) == r->marks.key)
+            return id;
+    }
+    return SW_STR("");
+}
+
+/* Removes a recorded measure if it came by this route on this case. Returns whether it did. */
+static bool retract_if_by(struct sw_engine *e, const struct sw_case *c, const struct sw_records *r,
+                          enum route route)
+{
+    const struct sw_str id = id_if_by(e, c, r, route);
+
+    if (id.n > 0)
+        sw_retract_event(e, c->subject, r->stream, id);
+    return id.n > 0;
+}
+
+/* ---- corrections and refusals -------------------------------------------------------------- */
+
 bool sw_words_correct_measure(const struct sw_engine *e, struct sw_str words)
 {
     const struct sw_yaml *list = sw_yaml_get(e->rules->workflow->measure_words, "corrects");
@@ -124,14 +163,14 @@ static bool is_correction(const struct sw_engine *e, const struct sw_act *a)
            (sw_words_correct_measure(e, a->note) || sw_words_correct_measure(e, a->reason));
 }
 
-/* Finds the newest record since the case opened of the measure that the action corrects. Returns
- * false if there is none, or if the action is no correction. */
-static bool find_corrected(const struct sw_engine *e, const struct sw_case *c,
-                           const struct sw_act *a, struct sw_records *found)
+/* Finds the newest record of the action's measure since the case opened. Returns false if there is
+ * none. */
+static bool find_latest(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
+                        struct sw_records *found)
 {
     bool is_found = false;
 
-    if (sw_is_area(c->subject) || !is_correction(e, a))
+    if (sw_is_area(c->subject) || listed(e, a) == NULL)
         return false;
     for (struct sw_records r =
              sw_records_of(e, c->subject, e->rules->measure, sw_local_day(e, c->opened));
@@ -144,14 +183,46 @@ static bool find_corrected(const struct sw_engine *e, const struct sw_case *c,
     return is_found;
 }
 
+/* Returns the amount of a recorded measure in fen, or 0 if it has none. */
+static int64_t recorded_amount(const struct sw_records *r)
+{
+    const struct sw_value amount = sw_record_value(r->stream, r->value, "amount", SW_KMONEY);
+
+    return amount.kind == SW_KMONEY ? amount.i : 0;
+}
+
+/* Returns the question for a text that gives only a measure and an amount, if a report with an
+ * amount is recent enough to be corrected. It may be a repeat, a correction or a further payment.
+ * The text that follows a form with the same amount needs no question: absorb_twin() joins them. */
+static struct sw_str repeat_question(struct sw_engine *e, const struct sw_case *c,
+                                     const struct sw_act *a)
+{
+    struct sw_records old;
+    int64_t fen;
+    char yuan[SW_FEN_SIZE];
+
+    if (!a->is_texted || a->amount == 0 || a->note.n > 0 || a->reason.n > 0 ||
+        !find_latest(e, c, a, &old) || e->today - old.day > CORRECTION_DAYS)
+        return SW_STR("");
+    fen = recorded_amount(&old);
+    if (fen == 0 || (id_if_by(e, c, &old, BY_TEXT).n == 0 && id_if_by(e, c, &old, BY_BOTH).n == 0 &&
+                     (fen == a->amount || id_if_by(e, c, &old, BY_FORM).n == 0)))
+        return SW_STR("");
+    return sw_arena_printf(&e->arena, "已记过%s元。改金额加“更正”，另一笔加“另一笔”",
+                           sw_fen_format(fen, yuan));
+}
+
 struct sw_str sw_measure_refusal(struct sw_engine *e, const struct sw_case *c,
                                  const struct sw_act *a)
 {
+    const struct sw_str question = repeat_question(e, c, a);
     struct sw_records old;
 
+    if (question.n > 0)
+        return question;
     /* A correction is stored with today's date. A late one would count as help with troubles that
      * arose after the original report. */
-    if (find_corrected(e, c, a, &old) && e->today - old.day > CORRECTION_DAYS)
+    if (is_correction(e, a) && find_latest(e, c, a, &old) && e->today - old.day > CORRECTION_DAYS)
         return SW_STR("金额只能在记下的第二天之内更正");
     if (a->delivered > e->today)
         return SW_STR("到户日期不能晚于今天，请落实以后再记");
@@ -189,32 +260,6 @@ struct sw_str sw_measure_text(struct sw_engine *e, const struct sw_case *c, cons
 
 /* ---- one measure, corrected or reported by form and by text --------------------------------- */
 
-enum route { BY_FORM, BY_TEXT, BY_BOTH };
-
-/* Returns the id of the measure that was recorded when the case had this many steps. */
-static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, uint32_t steps,
-                                enum route route)
-{
-    static const char *const ending[] = {"", "/text", "/both"};
-
-    return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, ending[route]);
-}
-
-/* Removes a recorded measure if it came by this route on this case. Returns whether it did. */
-static bool retract_if_by(struct sw_engine *e, const struct sw_case *c, const struct sw_records *r,
-                          enum route route)
-{
-    for (uint32_t steps = c->steps; steps > 0; steps--) {
-        const struct sw_str id = measure_id(e, c, steps, route);
-
-        if (sw_own_event_key(e, r->stream, id) == r->marks.key) {
-            sw_retract_event(e, c->subject, r->stream, id);
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Returns the earliest time at which the same measure can have come by the other route. */
 static sw_time twin_since(const struct sw_engine *e, const struct sw_act *a)
 {
@@ -237,15 +282,15 @@ static bool absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_
         return false;
     for (struct sw_records r = sw_records_of(e, c->subject, e->rules->measure, day);
          sw_records_next(&r);) {
-        const struct sw_value amount = sw_record_value(r.stream, r.value, "amount", SW_KMONEY);
+        const int64_t fen = recorded_amount(&r);
         const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
 
         if (r.marks.at < first || !sw_str_eq(sw_record_text(r.stream, r.value, "kind"), m->name) ||
-            (a->amount != 0 && amount.kind == SW_KMONEY && a->amount != amount.i) ||
+            (a->amount != 0 && fen != 0 && a->amount != fen) ||
             !retract_if_by(e, c, &r, a->is_texted ? BY_FORM : BY_TEXT))
             continue;
-        if (amount.kind == SW_KMONEY)
-            a->amount = amount.i;
+        if (fen != 0)
+            a->amount = fen;
         if (a->delivered == 0 && delivered.kind == SW_KDATE)
             a->delivered = (sw_day)delivered.i;
         return true;
@@ -260,7 +305,7 @@ static bool absorb_corrected(struct sw_engine *e, const struct sw_case *c, struc
     struct sw_records old;
     struct sw_value delivered;
 
-    if (!find_corrected(e, c, a, &old))
+    if (!is_correction(e, a) || !find_latest(e, c, a, &old))
         return false;
     delivered = sw_record_value(old.stream, old.value, "delivered", SW_KDATE);
     if (!retract_if_by(e, c, &old, BY_FORM) && !retract_if_by(e, c, &old, BY_TEXT) &&
