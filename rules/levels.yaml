@@ -21,8 +21,7 @@ rules:
     ask: 2
     again: {more: p.again_line, after: 365d}
     sms: 花销大
-    message: "共{{int(score())}}分，到了黄色预警线{{p.yellow_line}}分。{{means_text}}。\
-      说过扛得住的，至少再花{{about(means * (p.again_line / 100.0))}}才会再问"
+    message: "共{{int(score())}}分，到了黄色预警线{{p.yellow_line}}分。{{means_text}}"
     source: 模拟测算；头一个月核对以后按本县结果调
 
   - rule: orange

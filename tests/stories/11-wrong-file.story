@@ -22,8 +22,8 @@
 # The file is retracted. Every case stays, and the corrections are bundled like the alerts. Cadre
 # and team have had many texts today, so from now on theirs wait half an hour.
 03-03 14:00  shouwang event retract events.csv --by C5 --reason 金额多了一个零
-03-03 14:30  25 to 王干部,赵队长: 记录已撤销，请核实：石桥村有*户请3月10日前入户：*
-03-03 15:00  25 to 王干部,赵队长: 记录已撤销，请核实：石桥村有*户请3月10日前入户：*
+03-03 14:30  25 to 王干部,赵队长: 记录有更正，请核实：石桥村有*户请3月10日前入户：*
+03-03 15:00  25 to 王干部,赵队长: 记录有更正，请核实：石桥村有*户请3月10日前入户：*
 03-03 14:00  to 王干部,赵队长: 橙色预警，记录有更正：石桥村的户200，房屋因灾受损，请3月10日前入户。需帮回“299 1”，*
 03-03 14:00  to 工作群: 更正（橙色）：大溪镇石桥村房屋因灾受损，涉及1户，请3月10日前办理。编号299
 03-03 14:00  to 工作群: 更正（橙色）：大溪镇石桥村看病花销大，涉及199户，请3月10日前办理。编号100等

@@ -394,7 +394,7 @@ static const char *correction_words(const struct sw_case *c)
         return "规则已调整";
     if (c->correction == CORRECTION_RESOLVED)
         return "原因已消除";
-    return c->level == 0 ? "记录已撤销" : "记录有更正";
+    return "记录有更正";
 }
 
 /* Returns how a reminder or escalation begins: `start`, the time left, and any correction of the

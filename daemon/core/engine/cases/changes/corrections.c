@@ -67,7 +67,7 @@ static const struct {
     enum sw_step step;
     const char *text;
 } steps[] = {
-    [REMOVAL_RETRACTED] = {STEP_WITHDRAWN, "触发的记录已被撤销"},
+    [REMOVAL_RETRACTED] = {STEP_WITHDRAWN, "触发的记录已被撤销或更正"},
     [REMOVAL_REPLACED] = {STEP_REPLACED, "部门新报的数替换了触发的记录"},
     [REMOVAL_UNLISTED] = {STEP_UNLISTED, "部门新报的名单里已没有触发的记录"},
     [REMOVAL_RULES] = {STEP_WITHDRAWN, "规则或标准改了，按现在的不成立"},
