@@ -2,11 +2,14 @@
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/notify/notify_internal.h"
 
-/* Checks whether a case's deadline has been stopped or restarted since the last reminder, which
+/* Checks whether a case's deadline has been stopped or restarted since the reminder `n`, which
  * means that a person has acted on the case. The caller checks whether it is overdue again. */
-static bool is_answered(const struct sw_case *c)
+static bool is_answered(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return sw_clock_due(c) == 0 || !sw_clock_has_reminded(c);
+    const struct sw_case *c = sw_case_at(e, n->index);
+
+    return sw_clock_due(c) == 0 ||
+           (n->by_hand ? sw_first_duty(e, c)->since > n->since : !sw_clock_has_reminded(c));
 }
 
 bool sw_notice_is_overdue(const struct sw_engine *e, const struct sw_notice *n)
@@ -74,7 +77,7 @@ static const char *why_unwanted(const struct sw_engine *e, const struct sw_notic
         return "发送前已有结果，不再告知";
     if (n->kind == NOTICE_ASK)
         return n->to == c->acting ? "" : "发送前已换人负责，不再发给原来的人";
-    if (sw_is_prompt(n->kind) && is_answered(c) && !sw_notice_is_overdue(e, n))
+    if (sw_is_prompt(n->kind) && is_answered(e, n) && !sw_notice_is_overdue(e, n))
         return "发送前已有人办理，不再催";
     if (sw_reports_causes(n->kind) && !sw_has_causes(e, c->subject) && !outlasts_cause(e, n))
         return "发送前原因已消失，不再发送";

@@ -118,6 +118,16 @@ static void note_change(struct sw_engine *e, uint32_t index, const struct sw_cas
         note_stand_in(e, index, now);
 }
 
+/* Schedules the texts to the case's new people. They wait for further changes of staff, but those
+ * of an unanswered red alert only as long as any red text waits for others. */
+static void hand_over_soon(struct sw_engine *e, const struct sw_case *c)
+{
+    const bool is_red = sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);
+
+    sw_handover_at(
+        e, e->now + (is_red ? e->rules->sending.group_red_seconds * SW_SECOND : HANDOVER_DELAY));
+}
+
 bool sw_assign_owner(struct sw_engine *e, uint32_t index)
 {
     /* Do not mark the case for saving yet, because most calls leave its owner unchanged. */
@@ -133,7 +143,7 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index)
         sw_case_edit(e, index)->role = now.role;
     if (c->is_assigned && now.owner == c->owner && now.acting == c->acting) {
         if (c->acting != SW_NONE && c->acting != c->notified)
-            sw_handover_at(e, e->now + HANDOVER_DELAY);
+            hand_over_soon(e, c);
         return false;
     }
     note_change(e, index, &now);
@@ -144,7 +154,7 @@ bool sw_assign_owner(struct sw_engine *e, uint32_t index)
     c->owner = now.owner;
     c->acting = now.acting;
     if (c->acting != SW_NONE && c->acting != c->notified)
-        sw_handover_at(e, e->now + HANDOVER_DELAY);
+        hand_over_soon(e, c);
     return true;
 }
 
@@ -173,7 +183,7 @@ static void reassign_one(struct sw_engine *e, uint32_t index)
         return;
     /* The owner may be the same, and yet the team have a new leader. */
     if (sw_case_is_unanswered(e, sw_case_at(e, index)))
-        sw_handover_at(e, e->now + HANDOVER_DELAY);
+        hand_over_soon(e, sw_case_at(e, index));
     if (!sw_assign_owner(e, index))
         return;
     if (sw_is_act_of_account(e) && sw_level_is_serious(e, sw_case_at(e, index)->level))
