@@ -107,13 +107,20 @@ static bool has_only_more_costs(const struct sw_engine *e, const struct sw_case 
     return c->verdict == VERDICT_TRUE && !is_cleared(e, c) && news_of(e, c->subject) == NEW_SUM;
 }
 
+/* Checks whether the news is only that new rules have brought back the case's own cause. */
+static bool has_cause_back(const struct sw_engine *e, const struct sw_case *c,
+                           const struct sw_evaluation *f)
+{
+    return f->by_standard && f->cause != SW_NONE &&
+           sw_case_was_raised_by(e, c, e->rules->rule[f->cause].name);
+}
+
 /* Checks whether new rules give a case that awaits its withdrawal its cause and level back. No text
  * has said that they were gone. */
 static bool is_restored(const struct sw_engine *e, const struct sw_case *c,
                         const struct sw_evaluation *f)
 {
-    return c->correction == CORRECTION_UNDONE && f->by_standard && f->cause != SW_NONE &&
-           sw_case_was_raised_by(e, c, e->rules->rule[f->cause].name) &&
+    return c->correction == CORRECTION_UNDONE && has_cause_back(e, c, f) &&
            sw_subject_of(e, c->subject)->level == sw_owed_visit_level(c);
 }
 
@@ -134,7 +141,7 @@ static const char *why_quiet(const struct sw_engine *e, const struct sw_case *c,
     if (is_restored(e, c, f))
         return "规则恢复了，原来的预警照旧，继续计时，不另发消息";
     /* The family was seen at this level, and a rule that had been switched off is back. */
-    if (f->by_standard && c->correction == CORRECTION_RULES && level <= c->peak_level &&
+    if (c->correction == CORRECTION_RULES && has_cause_back(e, c, f) && level <= c->peak_level &&
         !sw_case_is_unanswered(e, c))
         return "已经入户，规则恢复带来的原因，不另发消息";
     if (is_known && !sw_level_is_serious(e, level))
