@@ -136,7 +136,7 @@ void check_reminders(struct checker *c, const struct play *p, const char *line)
     for (; c->reminders_checked < p->n_sent; c->reminders_checked++)
         check_ration(c, p, e, &p->sent[c->reminders_checked], strstr(line, "retry") != NULL);
     if (exempt(c, EX_SERVICE_STOPPED,
-               e->ctx.outage || e->ctx.setup || strcmp(line, "restore") == 0))
+               is_time_stopped(p) || e->ctx.setup || strcmp(line, "restore") == 0))
         c->overdue.n = 0;
     check_waiting_news(c, e);
     check_overdue(c, p, e);
