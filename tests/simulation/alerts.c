@@ -53,7 +53,9 @@ struct subject_memory {
     double cost[RULES_SEEN]; /* the points of each rule */
     uint32_t n_causes;       /* of any level */
     uint32_t n_troubles[SW_COUNTOF(trouble_kinds)];
-    sw_time news_at; /* of its open case */
+    sw_time news_at;        /* of its open case */
+    char deleted_cause[64]; /* the last of its causes whose rule was deleted */
+    sw_day deleted_on;
 };
 
 /* News that the holders of one post have yet to get. */
@@ -1014,6 +1016,25 @@ static void renumber(struct subject_memory *m, const uint32_t *now)
     }
 }
 
+/* Renumbers a subject's rules. A cause whose rule is deleted is kept by name, because the rule may
+ * come back like one that was switched off. */
+static void renumber_subject(const struct alerts *a, const struct sw_ruleset *rules,
+                             struct subject_memory *m, const uint32_t *now)
+{
+    const uint32_t back = sw_rule_find(rules, sw_str(m->deleted_cause));
+    const struct subject_memory old = *m;
+
+    renumber(m, now);
+    if (back != SW_NONE && m->last_held[back] == 0)
+        m->last_held[back] = m->deleted_on;
+    for (uint32_t rule = 0; rule < RULES_SEEN; rule++) {
+        if (now[rule] != SW_NONE || !sw_rules_has(&old.causes, rule))
+            continue;
+        memcpy(m->deleted_cause, a->rule_names[rule], sizeof(m->deleted_cause));
+        m->deleted_on = old.last_held[rule];
+    }
+}
+
 /* Renumbers the rules in a piece of news. Returns false if its rule is gone. */
 static bool renumber_news(struct owed *o, const uint32_t *now)
 {
@@ -1041,7 +1062,7 @@ static void follow_rules(struct alerts *a, const struct sw_ruleset *rules)
         }
     }
     for (size_t i = 0; i < a->subjects.n; i++)
-        renumber(&a->subjects.at[i], now);
+        renumber_subject(a, rules, &a->subjects.at[i], now);
     for (size_t i = 0; i < a->owed.n; i++) {
         if (renumber_news(&a->owed.at[i], now))
             a->owed.at[n_owed++] = a->owed.at[i];
