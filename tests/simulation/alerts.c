@@ -11,6 +11,7 @@
 #include "core/engine/evaluate/evaluation_internal.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/notify/storms/storms.h"
+#include "core/engine/notify/tracking_internal.h"
 #include "core/engine/state/frame/entries.h"
 #include "core/engine/state/records.h"
 #include "service/store/query.h"
@@ -24,6 +25,7 @@ enum { QUIET_FROM = 21, QUIET_UNTIL = 7, MORNING = 8 /* hours of the day */ };
 enum { RED_HOURS = 24, ORANGE_DAYS = 5 /* working days */ };
 enum { COOLDOWN_DAYS = 30, LARGE_COST_POINTS = 7, RULES_SEEN = 128 };
 enum { FINDING_DAYS = 365, RED_AGAIN_POINTS = 150, LARGE_COST_PERCENT = 25 };
+enum { OWNER_RED_TEXTS = 5 };
 
 /* The rules whose troubles differ in the first field of a record, and the days until one counts. */
 static const struct {
@@ -333,6 +335,30 @@ static bool reports(const struct sent *s, enum news news)
            (news == NEWS_YELLOW && is_one_of(s->kind, " advisory question "));
 }
 
+/* Checks whether a text about a burst of red alerts counts the case among its "N more on the web
+ * page", and gives the right N. The person who has to visit must have had all other texts first. */
+static bool counts_case(const struct view *v, const struct sent *s, uint32_t index, uint32_t cadre)
+{
+    const struct sw_engine *e = v->engine;
+    const struct sw_sent *part;
+    long long seq, n;
+    uint32_t n_unnamed = 0, n_texts = 0;
+    bool has_case = false;
+    char words[40];
+
+    if (sw_case_at(e, index)->level != LEVEL_RED || sscanf(s->id, "%lld-%lld", &seq, &n) != 2)
+        return false;
+    for (uint32_t i = 0; (part = sw_sent_of(e, seq << 20 | n, i)) != NULL; i++) {
+        has_case |= part->index == index;
+        n_unnamed += part->index != SW_NONE && !is_about(s, sw_case_number(e, part->index));
+    }
+    for (const struct sent *old = v->play->sent; old <= s; old++)
+        n_texts += old->at == s->at && strcmp(old->to, s->to) == 0 && reports(old, NEWS_CAUSE);
+    snprintf(words, sizeof(words), "另%u户见网页", n_unnamed);
+    return has_case && strstr(s->body, words) != NULL &&
+           (cadre != sw_case_at(e, index)->acting || n_texts >= OWNER_RED_TEXTS);
+}
+
 static bool has_heard(const struct view *v, const struct owed *o, uint32_t subject, uint32_t cadre)
 {
     const uint32_t index = sw_subject_of(v->engine, subject)->newest_case;
@@ -347,7 +373,7 @@ static bool has_heard(const struct view *v, const struct owed *o, uint32_t subje
 
         if (sw_str_is(phone_of(v->engine, cadre), s->to) &&
             (reports(s, o->news) || confirms_report) &&
-            is_about(s, sw_case_number(v->engine, index)))
+            (is_about(s, sw_case_number(v->engine, index)) || counts_case(v, s, index, cadre)))
             return true;
     }
     return false;
