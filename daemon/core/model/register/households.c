@@ -112,12 +112,13 @@ struct sw_str sw_event_destination(const struct sw_envelope *env)
     return sw_str_trim(sw_json_text(env->data, "moved_to"));
 }
 
-/* Records where an ended household has gone, if the event says so. */
+/* Records where an ended household has gone, if the event says so. A retracted household was never
+ * in the register, so it stays retracted, and with that keeps its area. */
 static void record_destination(const struct sw_registry_change *c, struct sw_household *h)
 {
     const struct sw_str destination = sw_event_destination(c->in);
 
-    if (destination.n == 0)
+    if (destination.n == 0 || h->standing.ended == SW_END_RETRACTED)
         return;
     h->standing.ended = SW_END_MOVED_AWAY;
     h->destination = sw_intern_add(&c->r->texts, destination);
