@@ -61,7 +61,8 @@ void sw_ladder_follow_lost_message(struct sw_engine *e, int64_t id);
 
 /* Queues the message for a request with the audience NOTIFY_WITNESS. */
 void sw_witness_queue(struct sw_engine *e, const struct sw_notice_request *t);
-/* Checks whether a gateway has taken a text of the notice, and has not lost it. */
+/* Checks whether a gateway has taken a text of the notice to its receiver's present phone, and has
+ * not lost it. */
 bool sw_notice_has_left(const struct sw_engine *e, const struct sw_notice *n);
 
 /* ---- published.c -------------------------------------------------------------------------- */

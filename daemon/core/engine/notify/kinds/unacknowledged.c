@@ -136,17 +136,19 @@ void sw_ladder_follow_lost_message(struct sw_engine *e, int64_t id)
     }
 }
 
-/* Checks whether a gateway has taken the message, and has not lost it. */
-static bool has_left(const struct sw_engine *e, int64_t id)
+/* Checks whether a gateway has taken the message for this phone, and has not lost it. */
+static bool has_left(const struct sw_engine *e, int64_t id, uint32_t phone)
 {
     const struct sw_sent *s = sw_sent_at(e, id, 0);
 
-    return s != NULL && s->rank > 0 && s->lost_at == 0;
+    return s != NULL && s->phone == phone && s->rank > 0 && s->lost_at == 0;
 }
 
 bool sw_notice_has_left(const struct sw_engine *e, const struct sw_notice *n)
 {
-    return has_left(e, n->sent.message) || has_left(e, n->sent.news);
+    const uint32_t phone = (n->to & TEAM_BIT) != 0 ? SW_NONE : e->registry.cadre[n->to].phone;
+
+    return has_left(e, n->sent.message, phone) || has_left(e, n->sent.news, phone);
 }
 
 void sw_acknowledge_sent(struct sw_engine *e, uint32_t phone)
