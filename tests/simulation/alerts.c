@@ -232,6 +232,23 @@ static bool gives_health_cause(const struct sent *s, uint32_t number)
     return sw_str_has(part, "病") || sw_str_has(part, "残");
 }
 
+/* Checks whether the message is a ladder's step to somebody on duty for the subject's township or
+ * county, who gets it as an officer. */
+static bool calls_on_duty(const struct sw_engine *e, const struct sent *s, uint32_t subject)
+{
+    const struct sw_registry *r = &e->registry;
+
+    if (strcmp(s->kind, "unacknowledged") != 0)
+        return false;
+    for (uint32_t area = sw_place_of(e, subject); area != SW_NONE; area = r->area[area].parent) {
+        for (uint32_t cadre = 0; cadre < r->cadre_id.count; cadre++) {
+            if (sw_str_is(phone_of(e, cadre), s->to) && sw_is_lately_on_duty(e, area, cadre))
+                return true;
+        }
+    }
+    return false;
+}
+
 static void check_discretion(const struct view *v, const struct sent *s)
 {
     const struct sw_engine *e = v->engine;
@@ -244,7 +261,8 @@ static void check_discretion(const struct view *v, const struct sent *s)
             holds(e, s->to, c->subject, POST_OTHER))
             continue;
         v->checker->applied[INV_DISCRETION]++;
-        if (gives_health_cause(s, c->number))
+        if (gives_health_cause(s, c->number) &&
+            !exempt(v->checker, EX_INFORMANT_ON_DUTY, calls_on_duty(e, s, c->subject)))
             violated(v->checker, INV_DISCRETION, "%s to %s: %s", s->kind, s->to, s->body);
     }
 }

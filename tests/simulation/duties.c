@@ -2,6 +2,7 @@
  * is owed after it, no later, by somebody who has been notified.
  *
  * A restore is compared with its backup. Only the gateway's messages show who has been notified. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/notify/notify_internal.h"
 #include "simulation.h"
 
@@ -117,7 +118,8 @@ static bool awaits_text(struct checker *checker, const struct play *p, struct du
         return false;
     n = sw_notice_of(e, c->acting, sw_case_find(e, c->number));
     if (is_stopped || c->number != d->number || !sw_str_is(phone_of(e, c->acting), d->phone) ||
-        (n != NULL && n->waits == WAIT_STORM))
+        (n != NULL && n->waits == WAIT_STORM) ||
+        exempt(checker, EX_AWAITS_WITHDRAWAL, c->level == 0 && sw_case_awaits_withdrawal(e, c)))
         d->due = 0;
     else if (n != NULL && n->waits == WAIT_MORNING && c->level < LEVEL_ORANGE)
         d->due = n->until + HOUR; /* alerts.c checks that this is the next morning */

@@ -540,12 +540,16 @@ static bool has_heard(const struct view *v, const char *phone, uint32_t number)
     return got_message_since(v->play, 0, phone, number);
 }
 
+/* Checks whether the case is still open, and has no new finding. */
+static bool is_only_reported(const struct case_memory *m, const struct sw_case *c)
+{
+    return c->closed == SW_DAY_NEVER && (c->verdict == m->verdict || c->verdict == VERDICT_NONE);
+}
+
 /* Checks whether a reply, given in quotes, could have changed the case by confirming a lead. */
 static bool may_confirm_lead(const char *text, const struct case_memory *m, const struct sw_case *c)
 {
-    const bool has_new_finding = c->verdict != m->verdict && c->verdict != VERDICT_NONE;
-
-    return starts(text, "\"上报\"") && c->closed == SW_DAY_NEVER && !has_new_finding;
+    return starts(text, "\"上报\"") && is_only_reported(m, c);
 }
 
 /* Checks whether a reply, given in quotes, begins with a visit number of the case's household. */
@@ -588,6 +592,19 @@ static bool has_former_number(const struct sw_engine *e, const char *text, const
     return false;
 }
 
+/* Checks whether a reply, given in quotes, ends with the id of the case's household. That reports
+ * the family, and can neither end its case nor give a finding. */
+static bool reports_household(const struct sw_engine *e, const char *text,
+                              const struct case_memory *m, const struct sw_case *c)
+{
+    const char *mark = strstr(text, "户号");
+    const char *id = mark == NULL ? "" : mark + strlen("户号");
+
+    return !sw_is_area(c->subject) && is_only_reported(m, c) &&
+           sw_registry_household(&e->registry, (struct sw_str){id, strcspn(id, "\"")}) ==
+               c->subject;
+}
+
 static void check_reply(const struct view *v, const struct case_memory *m, const struct sw_case *c)
 {
     const char *text = strchr(v->line, '"');
@@ -613,7 +630,7 @@ static void check_reply(const struct view *v, const struct case_memory *m, const
     if (is_other)
         violated(v->checker, INV_OTHER_FAMILY, "case %u changed", c->number);
     else if (!has_number(text, c->number) && !has_heard(v, phone, c->number) &&
-             !has_former_number(v->engine, text, c) &&
+             !has_former_number(v->engine, text, c) && !reports_household(v->engine, text, m, c) &&
              !exempt(v->checker, EX_LEAD_CONFIRMED, may_confirm_lead(text, m, c)))
         violated(v->checker, INV_REPLY_REFERS, "case %u changed, of which %s never heard",
                  c->number, phone);

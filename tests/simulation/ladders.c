@@ -1,6 +1,7 @@
 /* ladders.c - checks that no emergency stays unacknowledged for an hour without an attempt to reach
  * the county. The attempts are read from the gateway's messages. */
 #include "core/engine/cases/cases.h"
+#include "core/model/register/roster.h"
 #include "simulation.h"
 
 #define HOUR (3600 * SW_SECOND)
@@ -22,6 +23,22 @@ static struct holders county_of(const struct sw_engine *e, uint32_t subject)
     return h;
 }
 
+/* Checks whether the message went to somebody on the county's duty roster, or to a stand-in. */
+static bool is_to_county_crew(const struct sw_engine *e, const struct sent *s, uint32_t index)
+{
+    const struct sw_registry *r = &e->registry;
+    const uint32_t county = sw_area_county(r, sw_place_of(e, sw_case_at(e, index)->subject));
+    const struct sw_crew crew = sw_watch_at(r, county, s->at).crew;
+
+    for (uint32_t i = 0; i < crew.n; i++) {
+        const uint32_t present = sw_stands_in(e, crew.cadre[i]);
+
+        if (present != SW_NONE && sw_str_is(phone_of(e, present), s->to))
+            return true;
+    }
+    return false;
+}
+
 /* Moves `tried` on to the last message of a ladder that has gone to the county since. */
 static sw_time last_attempt(const struct sw_engine *e, const struct play *p, uint32_t index,
                             sw_time tried)
@@ -31,6 +48,8 @@ static sw_time last_attempt(const struct sw_engine *e, const struct play *p, uin
 
         if (strcmp(s->kind, "unacknowledged") != 0 && strcmp(s->kind, "call") != 0)
             continue;
+        if (is_to_county_crew(e, s, index))
+            return s->at;
         for (uint32_t cadre = 0; cadre < e->registry.cadre_id.count; cadre++) {
             if (sw_str_is(phone_of(e, cadre), s->to) &&
                 (sw_case_roles(e, index, cadre) & SW_IS(ROLE_COUNTY)) != 0)

@@ -2,7 +2,9 @@
  * change. alerts.c checks that the first texts leave in time.
  *
  * The register shows who is in charge, and the gateway's messages and reports show who has a text.
- * A notice is read only to excuse a text that is held, or that has had all its attempts. */
+ * A notice is read only to excuse a text that is held, that has had all its attempts, or that
+ * only counts the family. */
+#include "core/engine/cases/changes/changes.h"
 #include "core/engine/notify/notify_internal.h"
 #include "service/store/query.h"
 #include "simulation.h"
@@ -98,6 +100,28 @@ static bool is_listed(const struct sw_engine *e, uint32_t index, uint32_t cadre)
     return false;
 }
 
+/* Checks whether the notice's news has arrived in a text about red alerts of its village that
+ * refers to the web page for the rest, and its receiver does not handle the case. */
+static bool is_only_counted(const struct view *v, const struct lack *l, const struct sw_notice *n)
+{
+    const struct sw_engine *e = v->engine;
+
+    if (n == NULL || n->sent.news == 0 || sw_notice_is_lost(e, n) ||
+        n->to == sw_case_at(e, n->index)->acting)
+        return false;
+    for (size_t i = v->play->n_sent; i-- > 0;) {
+        const struct sent *s = &v->play->sent[i];
+        const uint32_t named = sw_case_find(e, s->number);
+
+        if (!s->is_lost && s->at >= sw_case_at(e, n->index)->opened && named != SW_NONE &&
+            strcmp(s->to, l->phone) == 0 && has_kind(s, " alert rise cause many copy ") &&
+            strstr(s->body, "户见网页") != NULL &&
+            sw_place_of(e, sw_case_at(e, named)->subject) == n->place)
+            return true;
+    }
+    return false;
+}
+
 struct actor_search {
     struct sw_str cadre;
     bool is_found;
@@ -125,6 +149,7 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
                          uint32_t cadre)
 {
     const struct sw_engine *e = v->engine;
+    const struct sw_case *c = sw_case_at(e, index);
     const struct sw_notice *n = sw_notice_of(e, cadre, index);
     const sw_day today = sw_zone_day(v->play->zone, v->time);
     struct lack l = {seen->number, "", sw_zone_midnight(v->play->zone, today + 1) + MORNING * HOUR};
@@ -137,7 +162,8 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
     has_alert = has_text(v, &l, 0);
     wrong = wrong_news(v, &l, seen);
     if ((has_alert && wrong == NULL) || (n != NULL && n->waits == WAIT_STORM) ||
-        exempt(v->checker, EX_UNREACHABLE, is_listed(e, index, cadre)))
+        exempt(v->checker, EX_UNREACHABLE, is_listed(e, index, cadre)) ||
+        exempt(v->checker, EX_AWAITS_WITHDRAWAL, c->level == 0 && sw_case_awaits_withdrawal(e, c)))
         return;
     for (size_t i = 0; i < v->before->lacks.n; i++) {
         const struct lack *old = &v->before->lacks.at[i];
@@ -146,7 +172,8 @@ static void check_person(struct view *v, uint32_t index, const struct case_seen 
             l.due = old->due;
     }
     if (v->time > l.due &&
-        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)))
+        !exempt(v->checker, EX_HAS_ACTED, !has_alert && has_acted(v, l.number, cadre)) &&
+        !exempt(v->checker, EX_ONLY_COUNTED, !has_alert && is_only_counted(v, &l, n)))
         violated(v->checker, has_alert ? INV_CORRECTED : INV_RECEIVED, "not %s, of case %u",
                  l.phone, l.number);
     *SW_ADD(v->now.lacks) = l;
@@ -236,6 +263,22 @@ static void check_spacing(const struct view *v, size_t i)
         violated(v->checker, INV_SPACED, "to %s: %s", s->to, s->body);
 }
 
+/* Checks whether a message gives its case's number. A call refers to a text for that, so its phone
+ * must have been sent one that gives the number, or that counts the families it cannot name. */
+static bool gives_number(const struct view *v, const struct sent *s)
+{
+    for (size_t i = v->play->n_sent; has_kind(s, " call ") && i-- > 0;) {
+        const struct sent *text = &v->play->sent[i];
+
+        if (strcmp(text->to, s->to) == 0 && !has_kind(text, " call ") &&
+            (has_number(text->body, (uint32_t)s->number) ||
+             (strstr(text->body, "见网页") != NULL &&
+              has_kind(text, " alert rise cause many copy unacknowledged "))))
+            return true;
+    }
+    return has_number(s->body, (uint32_t)s->number);
+}
+
 /* Checks each new text to a cadre about a case: its time, and that it gives the case's number. */
 static void check_new_texts(const struct view *v)
 {
@@ -247,7 +290,7 @@ static void check_new_texts(const struct view *v)
         check_night(v, s);
         check_spacing(v, i);
         v->checker->applied[INV_NAMED]++;
-        if (!has_number(s->body, (uint32_t)s->number))
+        if (!gives_number(v, s))
             violated(v->checker, INV_NAMED, "%s to %s: %s", s->kind, s->to, s->body);
     }
 }
