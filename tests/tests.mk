@@ -13,7 +13,7 @@ help-all::
 	@echo 'make test-scripts check the browser code with Prettier, ESLint, tsc and unit tests'
 	@echo 'make test-pages   test the pages in Chromium behind nginx; screenshots in $(B)/pages/'
 	@echo 'make test-postgres run the scenarios, the simulation and the failures on PostgreSQL'
-	@echo 'make test-boot    run the commands of the manual on booted Debians (needs root)'
+	@echo 'make test-boot    run the commands of the manual on booted Debians (needs root); BOOT="upgrade"'
 	@echo 'make test-container build the container image with buildah, and run it (needs root)'
 	@echo 'make soak         run the random and crash tests at full size, for hours; PARTS="kills province"'
 	@echo 'make simulate     check the invariants in SEEDS=300 random runs of a small county'
@@ -267,12 +267,13 @@ pictures: test-pages
 .PHONY: test-pages test-scripts pictures
 
 # Needs root: builds a Debian system and boots it in a container.
+BOOT = *
 test-boot:
 	@.ci/packages deb boot
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(sql) $(B)/tests/system/e2e/clock.so \
 	    $(B)/tests/system/e2e/sink
 	@$(MAKE) -s --no-print-directory deb
-	prove --timer --comments tests/system/boot/*.t
+	prove --timer --comments $(BOOT:%=tests/system/boot/%.t)
 
 # Needs root. The image has its own build, so this takes about ten minutes.
 test-container:
