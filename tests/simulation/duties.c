@@ -3,6 +3,7 @@
  *
  * A restore is compared with its backup. Only the gateway's messages show who has been notified. */
 #include "core/engine/cases/changes/changes.h"
+#include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/notify/notify_internal.h"
 #include "simulation.h"
 
@@ -81,6 +82,7 @@ static void remember(struct duties *all, const struct duties *before, const stru
         d.due = is_procedure ? d.visit_due : sw_case_due(e, c);
         d.first = *sw_first_duty(e, is_procedure ? &visits : c);
         d.paused = c->clock.paused;
+        d.is_evacuation = sw_must_evacuate(e, sw_open_index(e, i));
         d.is_visit = d.due != 0 && c->level >= LEVEL_ORANGE && sw_case_is_unanswered(e, c);
         snprintf(d.household, sizeof(d.household), "%.*s", SW_STR_ARG(subject_id(e, c->subject)));
         d.n_merged = count_merged(e, c->subject);
@@ -172,6 +174,12 @@ static void check_duty(struct checker *checker, const struct sw_engine *e, struc
     /* An erasure or a restore may lower the level, and the visit then has that level's time. */
     if (affects_all && c != NULL && c->level > 0 && c->level < was.first.level &&
         sw_owed_visit_level(c) == c->level && c->due > was.due)
+        was.due = c->due;
+    /* A restore catches up on the time since its backup, in which a warning may have ended. */
+    if (affects_all && c != NULL && c->due > was.due &&
+        exempt(checker, EX_WARNING_OVER,
+               was.is_evacuation && !sw_must_evacuate(e, sw_case_find(e, c->number)) &&
+                   sw_owed_visit_level(c) == LEVEL_RED))
         was.due = c->due;
     if (was.is_visit && (c == NULL || !sw_case_is_unanswered(e, c)))
         violated(checker, INV_STILL_OWED, "the visit of case %u is gone", was.number);

@@ -240,8 +240,9 @@ struct duty {
     struct sw_duty first; /* the duty that was due first */
     sw_time paused;       /* when a person paused the case, or 0 */
     bool has_new_number;
-    bool has_answered; /* the owner has given a finding since the last alert */
-    bool is_visit;     /* for an orange or red alert; otherwise it is any other step */
+    bool has_answered;  /* the owner has given a finding since the last alert */
+    bool is_visit;      /* for an orange or red alert; otherwise it is any other step */
+    bool is_evacuation; /* its warning still lasted */
 };
 
 struct duties {
