@@ -143,6 +143,21 @@ static uint32_t size_without_leavers(struct sw_engine *view, const struct sw_pla
     return known.kind == SW_KINT && known.i > size->leavers ? (uint32_t)known.i - size->leavers : 0;
 }
 
+/* Returns the row for a household whose size no file has counted. An imported event lists its
+ * household again, so it has to repeat the end of one that the lists have dropped. */
+static struct sw_str bare_row(struct sw_table_plan *plan, const struct sw_registry *r,
+                              uint32_t household)
+{
+    const uint8_t mark = *SW_ELEMENT(plan->household_mark, household);
+    const uint32_t n_gone = plan->gone_households.n;
+    const bool is_dropped =
+        (n_gone > 0 && plan->gone_households.at[n_gone - 1] == household) ||
+        ((mark & MARK_SEEN) == 0 && r->household[household].standing.listed == SW_UNLISTED);
+
+    return sw_str(is_dropped ? "{\"data\":{\"members_n\":1,\"ended\":true}}"
+                             : "{\"data\":{\"members_n\":1}}");
+}
+
 void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, uint32_t household)
 {
     const struct sw_plan_size *size = &plan->size.at[household];
@@ -159,8 +174,8 @@ void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, ui
         n = n > rest ? n : rest;
     if ((size->row.n == 0 && rest == 0) || (n == size->counted && !is_exact) ||
         sw_json_parse(&view->arena,
-                      size->row.n > 0 ? size->row : SW_STR("{\"data\":{\"members_n\":1}}"), &row,
-                      NULL) != SW_OK)
+                      size->row.n > 0 ? size->row : bare_row(plan, &view->registry, household),
+                      &row, NULL) != SW_OK)
         return;
     /* Even in a whole list, one row with a blank size may stand for a family of any size. */
     if (n == 1 && rest != 1 &&
