@@ -12,7 +12,10 @@ rules:
     let:
       lost: disaster.loss.within(days(365)).sum(loss) + accident.fire.within(days(365)).where(known(loss)).sum(loss)
       farm_lost: farm.loss.within(days(365)).sum(amount)
-      cost: lost + farm_lost * 0.7 - year_payouts # 庄稼、牲口还能收一些，算七成
+      repaid: >-
+        insurance.paid.within(days(365)).up_to(disaster.loss, loss).up_to(accident.fire, loss).up_to(farm.loss, amount)
+        .sum(amount)
+      cost: lost + farm_lost * 0.7 - repaid # 庄稼、牲口还能收一些，算七成
     when: cost > 0
     score: 100 * (cost / means)
     sms: 受灾损失大
@@ -25,9 +28,12 @@ rules:
     help: 近12个月因灾损失减去赔付，到了本县定的线；不看家底，填了线才用。
     category: disaster
     let:
+      repaid: >-
+        insurance.paid.within(days(365)).up_to(disaster.loss, loss).up_to(accident.fire, loss).up_to(farm.loss, amount)
+        .sum(amount)
       lost: >-
         disaster.loss.within(days(365)).sum(loss) + farm.loss.within(days(365)).sum(amount)
-        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - year_payouts
+        + accident.fire.within(days(365)).where(known(loss)).sum(loss) - repaid
     when: "lost > 0 && lost >= (hh.kind in poor_kinds ? p.loss_line_poor : p.loss_line_other)"
     level: yellow
     ask: 1
@@ -89,7 +95,7 @@ rules:
 lists:
   evacuate_kinds: [rain, flood, slide, typhoon] # 哪些灾种要转移；灾种见 system/schema.yaml 的 danger
 
-names: {lost: 灾损, farm_lost: 产业损失, cost: 赔付后的损失, earlier: 此前还遭过灾}
+names: {repaid: 赔付, lost: 灾损, farm_lost: 产业损失, cost: 赔付后的损失, earlier: 此前还遭过灾}
 
 params:
   hail_severity: {label: 冰雹几级就问村里, unit: 级, value: 3, min: 1, max: 5, group: 村级风险,

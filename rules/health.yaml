@@ -10,7 +10,9 @@ rules:
     help: 近12个月看病自付减去报销，确诊大病的加上误工，占家底百分之几就加几分。
     category: health
     let:
-      paid: medical.bill.within(days(365)).sum(self_paid) - year_refunds
+      # up_to：报销只抵在它以前的账单。去年那笔过了期，它的报销不能抵今年的
+      refunded: medical.refund.within(days(365)).up_to(medical.bill, self_paid).sum(amount)
+      paid: medical.bill.within(days(365)).sum(self_paid) - refunded
       diagnoses: health.severe.including_former().within(days(365)).count() # 人去世、迁出了也算
       cost: math.greatest(0, paid) + wage * 0.3 * diagnoses # 一场大病，另算三成的年工资作误工
     when: cost > 0
@@ -58,7 +60,7 @@ rules:
     source: 同“年自付医疗费过监测线”
 
 names: {paid: 看病自付, diagnoses: 确诊大病的次数, cost: 自付加误工, line: 这户的线, unseen: 还没有看过的自付,
-  is_over: 去年过了线}
+  is_over: 去年过了线, refunded: 报销}
 
 params:
   bill_line_poor: {label: 脱贫户自付医疗费线, unit: 元, value: unset, min: 500, max: 100000, group: 部门筛查标准,

@@ -29,11 +29,6 @@ macros:
 
   # 一个劳动力当作挣全家收入的一半，不少于全县的数
   wage: math.greatest(p.worker_income, income * 0.5)
-  # 报销、赔付只抵同期在它以前的花销：去年那笔过了期，它的报销不能抵今年的
-  year_refunds: medical.refund.within(days(365)).up_to(medical.bill, self_paid).sum(amount)
-  year_payouts: >-
-    insurance.paid.within(days(365)).up_to(disaster.loss, loss).up_to(accident.fire, loss).up_to(farm.loss, amount)
-      .sum(amount)
   # 分数折回成钱
   costs: means * (score() / 100)
   # 一个收入是几个人的，就除以几个人：此后有人去世、迁出，人均不跟着涨
@@ -47,7 +42,6 @@ macros:
 
 # 念规则、说原因时，上面的算式叫什么
 names: {income: 一年收入, savings: 积蓄, means: 家底, wage: 一个劳动力的收入, costs: 全部花销, heads: 算人均收入的人数,
-  year_refunds: 近12个月的报销, year_payouts: 近12个月的赔付,
   well_off: 收入宽裕的倍数, adults: 大人的人数, elders: 老人的人数, family_size: 家里的人数}
 
 lists:

@@ -22,11 +22,16 @@ macros:
   # 收入只认登记的、核定的，哪个新用哪个。都没有就是不详，不估
   income_known: hh.income_12m
 
+  # 报销、赔付只抵同期在它以前的花销：去年那笔过了期，它的报销不能抵今年的
+  year_refunds: medical.refund.within(days(365)).up_to(medical.bill, self_paid).sum(amount)
+  year_payouts: >-
+    insurance.paid.within(days(365)).up_to(disaster.loss, loss).up_to(accident.fire, loss).up_to(farm.loss, amount)
+      .sum(amount)
+
   # 刚性支出只算近12个月有记录的：看病、上学自付的，走访记下的别的必要支出。
   # 页面、表格、低不低于监测线和消除风险用这个数。
   # 吃住不减：监测线就是留给吃住的。认定刚性支出困难家庭要另加生活支出，见 benefits.yaml
-  rigid_medical: >-
-    math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - year_refunds)
+  rigid_medical: math.greatest(0, medical.bill.within(days(365)).sum(self_paid) - year_refunds)
   rigid_school: >-
     math.greatest(0, edu.fee.within(days(365)).sum(self_paid) - edu.aid.within(days(365)).sum(amount))
   rigid_recorded: spend.record.within(days(365)).where(kind == "rigid").sum(amount).orValue(0)
@@ -71,6 +76,8 @@ macros:
 
 names:
   income_known: 登记或核定的收入
+  year_refunds: 近12个月的报销
+  year_payouts: 近12个月的赔付
   rigid_medical: 看病自付的
   rigid_school: 上学自付的
   rigid_recorded: 走访记下的必要支出
