@@ -195,6 +195,7 @@ static void each_event(struct sw_listing *l)
 
     since -= sw_local_utc_offset(since) * SW_SECOND;
     search.by_number = subject_by_number(l->context, &search);
+    /* cppcheck-suppress autoVariables ; it is reset before the function returns */
     l->shared = &search;
     while (offer_batch(l, &seq, since))
         continue;

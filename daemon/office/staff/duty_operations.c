@@ -307,9 +307,9 @@ static enum sw_status duty_remove(struct sw_call *call)
 }
 
 /* clang-format off */
-#define AREA {"area", "AREA", N_("the code or name of a township or the county"), .kind = "area"}
-#define FROM {"from", "TIME", N_("the start, such as \"sat 18:00\" or \"2026-03-07 18:00\"; by default now"), .type = SW_ARG_TEXT}
-#define UNTIL(is_needed) {"until", "TIME", N_("the end, such as \"mon 08:00\""), SW_ARG_TEXT, .is_required = (is_needed)}
+#define AREA_ARG {"area", "AREA", N_("the code or name of a township or the county"), .kind = "area"}
+#define FROM_ARG {"from", "TIME", N_("the start, such as \"sat 18:00\" or \"2026-03-07 18:00\"; by default now"), .type = SW_ARG_TEXT}
+#define UNTIL_ARG(is_needed) {"until", "TIME", N_("the end, such as \"mon 08:00\""), SW_ARG_TEXT, .is_required = (is_needed)}
 /* clang-format on */
 
 const struct sw_operation sw_duty_operations[] = {
@@ -319,7 +319,7 @@ const struct sw_operation sw_duty_operations[] = {
         .summary = N_("List who is on duty, from now on"),
         .details = N_("The people of a shift are listed in the order in which a red alert calls "
                       "them. Where nobody is on duty, that level's officers are called."),
-        .args = SW_ARGS(AREA, FROM, UNTIL(false),
+        .args = SW_ARGS(AREA_ARG, FROM_ARG, UNTIL_ARG(false),
                         {"next", NULL, N_("only the present and the next shift of each place"),
                          .type = SW_ARG_FLAG}),
         .example = "--next",
@@ -336,7 +336,7 @@ const struct sw_operation sw_duty_operations[] = {
                       "leader. Without --area, it is the township or county of the person's post. "
                       "A whole roster can be imported as a table."),
         .args =
-            SW_ARGS(SW_ARG_CADRE, AREA, FROM, UNTIL(true),
+            SW_ARGS(SW_ARG_CADRE, AREA_ARG, FROM_ARG, UNTIL_ARG(true),
                     {"leader", NULL, N_("as the leader on call, who is tried after the others"),
                      .type = SW_ARG_FLAG},
                     {"add", NULL, N_("beside those who are on duty then"), .type = SW_ARG_FLAG},
@@ -353,7 +353,7 @@ const struct sw_operation sw_duty_operations[] = {
         .summary = N_("Take a person off duty, or empty a roster"),
         .args = SW_ARGS({"cadre", "CADRE", N_("whom to take off duty; without it, everybody"),
                          .kind = "cadre", .is_positional = true},
-                        AREA, FROM, UNTIL(false)),
+                        AREA_ARG, FROM_ARG, UNTIL_ARG(false)),
         .example = "--area 大溪镇 --from \"sun 08:00\"",
         .kind = SW_OP_COMMAND,
         .permission = SW_PERMISSION_RESOLVE,
