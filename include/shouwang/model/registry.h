@@ -268,8 +268,8 @@ struct sw_shift {
 
 /* A full list: a batch in which a department reports all rows of one stream and period (see
  * replace.h). The list is complete (`whole`) once enough of its rows have arrived. Older rows of
- * the period that it omits are then ignored. For each stream and period the registry holds the
- * newest complete list and any newer incomplete ones. */
+ * the period that it omits are then ignored. For each stream and period the registry holds all
+ * full lists. Of parts, it holds the newest complete one and any newer incomplete ones. */
 struct sw_full_list {
     uint16_t stream;
     bool whole;

@@ -110,7 +110,7 @@ uint32_t sw_full_list_rows(const struct sw_registry *r, const struct sw_batch_re
  * full list. */
 struct sw_full_list sw_full_list_in_force(const struct sw_registry *r,
                                           const struct sw_batch_report *batch);
-/* Removes a retracted full list from the registry. If it was complete, the list that was in force
+/* Removes a retracted full list from the registry. If it was a complete part, the one in force
  * earlier, `before` (from sw_full_list_in_force()), takes its place. Returns false if the list is
  * unknown. The caller must then call sw_replace_resolve_stream() on every history. */
 bool sw_full_list_retract(struct sw_registry *r, const struct sw_stream *st, sw_day period,
