@@ -251,6 +251,9 @@ static struct turn turn_of(struct sw_engine *e, struct turns *t, uint32_t index)
     FIELD("step_count", INTEGER, c->steps, NULL)                                                   \
     FIELD("is_new", BOOLEAN, c->state == e->rules->workflow->start && !is_informant(out, index),   \
           NULL)                                                                                    \
+    FIELD_IF(sw_case_has_new_alert(e, c) && !is_informant(out, index), "has_unvisited_alert",      \
+             BOOLEAN, true,                                                                        \
+             .description = "It has had a finding, and a later alert awaits its own.")             \
     FIELD_IF(sw_clock_due(c) != 0, "time_left", OBJECT(time_left_type), put_time_left(out, c),     \
              NULL)                                                                                 \
     FIELD_IF(turn.rank > 0, "rank", INTEGER, turn.rank,                                            \
@@ -393,20 +396,30 @@ static bool cause_at(const struct sw_ruleset *rules, size_t i, struct sw_str *na
 static const struct sw_result_type rule_or_category = {.kind = SW_RESULT_ENUM,
                                                        .choice_at = cause_at};
 
+bool sw_case_has_cause(const struct sw_engine *e, const struct sw_case *c, struct sw_str name,
+                       uint32_t rule)
+{
+    const struct sw_hit *hit = rule == SW_NONE ? NULL : sw_hit_find(e, c->subject, rule);
+
+    return ((c->level == 0 || rule == SW_NONE) && sw_case_was_raised_by(e, c, name)) ||
+           (hit != NULL && is_cause_of(e, c, hit));
+}
+
 static bool has_cause(const struct sw_listing *l, const void *item, struct sw_filter_value wanted)
 {
     const struct sw_ruleset *rules = l->out.rules;
+    const int64_t categories = (int64_t)rules->n_categories;
     const struct sw_case *c = case_of(l, item);
     size_t n;
     const struct sw_hit *hits = sw_hits(l->out.engine, c->subject, &n);
 
     wanted = ((const struct turns *)l->shared)->cause;
-    if ((c->level == 0 || wanted.number < 0) &&
-        sw_case_was_raised_by(l->out.engine, c, wanted.text))
-        return true;
+    if (wanted.number < 0 || wanted.number >= categories)
+        return sw_case_has_cause(l->out.engine, c, wanted.text,
+                                 wanted.number < 0 ? SW_NONE
+                                                   : (uint32_t)(wanted.number - categories));
     for (size_t i = 0; i < n; i++) {
-        if ((rules->rule[hits[i].rule].category == wanted.number ||
-             (int64_t)rules->n_categories + hits[i].rule == wanted.number) &&
+        if (rules->rule[hits[i].rule].category == wanted.number &&
             is_cause_of(l->out.engine, c, &hits[i]))
             return true;
     }
@@ -514,6 +527,17 @@ static bool is_mine(const struct sw_engine *e, const struct sw_viewer *v, const 
             sw_case_is_unanswered(e, c) && sw_has_charge(e, c, notice->to));
 }
 
+/* Checks whether an alert of the case awaits its finding. Of a case that has had one, the filter
+ * "level" means the level of the new alert. */
+static bool is_unverified(const struct sw_listing *l, const struct sw_case *c)
+{
+    const struct sw_filter_value level = sw_listing_filter(l, "level");
+
+    return sw_case_waits(l->out.engine, c) ||
+           (sw_case_has_new_alert(l->out.engine, c) &&
+            (level.text.n == 0 || sw_owed_visit_level(c) == level.number));
+}
+
 enum group { LATE, UNVERIFIED, OWNERLESS, HELD, MINE, APPROVAL, WAITING, UNACKNOWLEDGED };
 
 static const struct sw_result_type group_type = {SW_CHOICES(
@@ -530,7 +554,7 @@ static bool is_in_group(const struct sw_listing *l, const void *item, struct sw_
 
     switch ((enum group)wanted.number) {
     case LATE: return sw_case_is_overdue(e, c);
-    case UNVERIFIED: return sw_case_waits(e, c);
+    case UNVERIFIED: return is_unverified(l, c);
     case OWNERLESS: return c->owner == SW_NONE;
     case HELD: return sw_alert_delay(e, sw_item_index(item)).n > 0;
     case MINE: return is_mine(e, l->out.viewer, c);

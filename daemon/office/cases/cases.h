@@ -35,6 +35,12 @@ enum sw_own_cases {
 uint32_t sw_own_cases_put(const struct sw_result *out, enum sw_own_cases which,
                           struct sw_paging *paging);
 
+struct sw_case;
+/* Checks whether `case list --cause` finds a case by the rule `name`. `rule` is that rule's index,
+ * or SW_NONE if it is gone. */
+bool sw_case_has_cause(const struct sw_engine *e, const struct sw_case *c, struct sw_str name,
+                       uint32_t rule);
+
 extern const struct sw_result_type sw_waiting_family_type;
 /* Writes to the open array every family that sw_family_awaits() something, in an area or, with
  * SW_NONE, anywhere. The highest level comes first, and then the earliest deadline. The caller has

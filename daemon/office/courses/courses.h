@@ -87,6 +87,7 @@ struct sw_milestone_row {
      * was about. If the step does not say, the rules that were new or had grown, joined by commas,
      * with the most points first. Otherwise empty. */
     struct sw_str name;
+    struct sw_str further; /* that alert's other rule with the most points, or empty */
     /* A case has one row for each month with a milestone, and one for the funnel. That of a
      * household in need has one for every month of the span, because the register can date an entry
      * or exit in any. */

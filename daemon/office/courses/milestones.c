@@ -15,6 +15,20 @@ static int period_of(const struct milestone_scan *r, int32_t month)
     return month - r->span.last + SW_THIS_MONTH;
 }
 
+/* Returns sw_milestone_row.further. */
+static struct sw_str further_cause(const struct sw_outlines *all, const struct sw_alert_outline *a)
+{
+    const struct sw_cause_outline *largest = NULL;
+
+    for (uint32_t i = 0; i < a->n_causes; i++) {
+        const struct sw_cause_outline *cause = &all->causes.at[a->first_cause + i];
+
+        if (cause->rule.name != a->cause && (largest == NULL || cause->points > largest->points))
+            largest = cause;
+    }
+    return largest == NULL ? SW_STR("") : sw_intern_text(&all->words, largest->rule.name);
+}
+
 static void pass_case(const struct milestone_scan *r, uint32_t number)
 {
     const struct sw_outlines *all = r->outlines;
@@ -36,8 +50,10 @@ static void pass_case(const struct milestone_scan *r, uint32_t number)
         }
         if (row.reached.period[p] == 0 && !(is_in_span && c->was_in_need))
             continue;
-        if (is_in_span && alert != SW_NONE)
+        if (is_in_span && alert != SW_NONE) {
             row.name = sw_intern_text(&all->words, all->alerts.at[alert].cause);
+            row.further = further_cause(all, &all->alerts.at[alert]);
+        }
         r->each(r->ctx, &row);
     }
     if (c->funnel != 0)

@@ -108,10 +108,11 @@ static void read_data(const struct sw_step_row *row, struct sw_outline_record *r
     record->efforts = efforts_of(kind, row->data);
 }
 
-static void add_alert_texts(struct sw_record_reader *r, struct sw_str text)
+/* Adds the texts of an alert. `text` is its own data, and `evidence` that with the case's state. */
+static void add_alert_texts(struct sw_record_reader *r, struct sw_str text, struct sw_str evidence)
 {
     static const char *const keys[] = {"level", "level_label", "owner_role", "owner_role_label"};
-    const struct sw_json *data = text.n == 0 ? NULL : sw_stored_json(text, &r->arena);
+    const struct sw_json *data = evidence.n == 0 ? NULL : sw_stored_json(evidence, &r->arena);
 
     sw_record_add_text(r, MEMBER_OF(text, "news_rule"));
     sw_record_add_text(r, MEMBER_OF(text, "case_rule"));
@@ -133,16 +134,19 @@ static void read_step(struct sw_record_reader *r, struct sw_store_cursor *u,
     const struct sw_step_row row = sw_get_step(u);
     const enum sw_step kind = sw_step_by_name(row.kind);
     const bool is_unsent = sw_get_int(u) != 0;
+    const struct sw_str unsent_text = sw_get_str(u);
+    const struct sw_str earlier = sw_get_str(u);
 
     record->position = position;
     record->step = (struct sw_step_outline){row.at, (uint32_t)row.number, .kind = (uint8_t)kind};
-    record->is_alert = sw_step_can_alert(kind) && !(is_unsent && sw_step_says_known(sw_get_str(u)));
+    record->is_alert = sw_step_can_alert(kind) && !(is_unsent && sw_step_says_known(unsent_text));
     read_findings(&row, &record->step);
     read_data(&row, record);
+    record->has_data |= earlier.n > 0;
     sw_record_add_text(r, row.actor);
     sw_record_add_text(r, MEMBER_OF(row.data, "state"));
     if (sw_step_can_alert(kind))
-        add_alert_texts(r, row.data);
+        add_alert_texts(r, row.data, record->has_state || earlier.n == 0 ? row.data : earlier);
 }
 
 static void read_case(struct sw_record_reader *r, struct sw_store_cursor *u,

@@ -96,6 +96,25 @@ static uint32_t cause_of(struct sw_outlines *all, const struct sw_alert_outline 
                : changed_rules(all, a, i == SW_NONE ? NULL : &alerts[i]);
 }
 
+/* Gives an alert the causes of the one before, and its own rule. It has stored none if it followed
+ * from a person's step. */
+static void inherit_causes(struct sw_outlines *all, struct sw_alert_outline *a)
+{
+    const struct sw_alert_outline *before =
+        a->previous == SW_NONE ? NULL : &all->alerts.at[a->previous];
+    bool has_news = false;
+
+    for (; before != NULL && a->n_causes < before->n_causes; a->n_causes++) {
+        const struct sw_cause_outline cause = all->causes.at[before->first_cause + a->n_causes];
+
+        has_news |= cause.rule.name == a->news;
+        *SW_ADD(all->causes) = cause;
+    }
+    if (!has_news)
+        *SW_ADD(all->causes) = (struct sw_cause_outline){.rule = {a->news, SW_NONE}};
+    a->n_causes += !has_news;
+}
+
 /* Adds the alert that the remaining texts of a step describe, and returns its index. */
 static uint32_t add_alert(struct sw_outlines *all, const struct sw_step_outline *s,
                           struct sw_str texts)
@@ -113,6 +132,8 @@ static uint32_t add_alert(struct sw_outlines *all, const struct sw_step_outline 
 
         *SW_ADD(all->causes) = (struct sw_cause_outline){rule, strtod(next_text(&texts).p, NULL)};
     }
+    if (a.n_causes == 0 && sw_intern_text(&all->words, a.news).n > 0)
+        inherit_causes(all, &a);
     a.cause = cause_of(all, &a, listed);
     *SW_ADD(all->alerts) = a;
     return all->alerts.n - 1;

@@ -192,6 +192,15 @@ static struct sw_str main_category(const struct sw_engine *e, uint32_t index, st
     return sw_ruleset_category(rs, name);
 }
 
+/* Returns the category of a row's alert. If its rule is gone, a further cause stands in. */
+static struct sw_str category_of(const struct sw_engine *e, uint32_t index,
+                                 const struct sw_milestone_row *row)
+{
+    const struct sw_str category = main_category(e, index, row->name);
+
+    return category.n > 0 ? category : sw_ruleset_category(sw_engine_rules(e), row->further);
+}
+
 /* Returns the household that a case is about today, or SW_NONE. */
 static uint32_t household_of(const struct sw_progress *p, uint32_t index)
 {
@@ -226,8 +235,7 @@ void sw_progress_add(void *progress, const struct sw_milestone_row *row)
         h->reached.days_to_help = row->reached.days_to_help;
     if (row->number != 0 && row->name.n > 0 &&
         (row->reached.period[row->period] != 0 || h->reached.period[row->period] == 0))
-        h->cause[row->period] =
-            (uint16_t)group_of(&p->causes, main_category(p->engine, index, row->name));
+        h->cause[row->period] = (uint16_t)group_of(&p->causes, category_of(p->engine, index, row));
     h->reached.funnel |= row->reached.funnel;
     for (int i = 0; i < SW_MONTHS; i++)
         h->reached.period[i] |= row->reached.period[i];

@@ -2,6 +2,7 @@
 #include "api/ids.h"
 #include "api/output/result_table.h"
 #include "base/share.h"
+#include "core/engine/cases/cases.h"
 #include "core/engine/state/state.h"
 #include "office/cases/cases.h"
 #include "office/reports/reports_internal.h"
@@ -64,6 +65,9 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("label", TEXT, row->label, "名称", "LABEL", .is_rare = true)                             \
     FIELD("opened_count", INTEGER, n[SW_STAT_OPENED], "个案", "CASES")                             \
     FIELD("open_count", INTEGER, n[SW_STAT_OPEN], "未结", "OPEN")                                  \
+    FIELD_IF(listed != SW_NONE, "listed_count", INTEGER, listed,                                   \
+             .description =                                                                        \
+                 "The cases that `case list` has now for this rule or area, of any month.")        \
     FIELD("answered_count", INTEGER, n[SW_STAT_ANSWERED], "已答复", "ANSWERED")                    \
     FIELD("timed_count", INTEGER, n[SW_STAT_TIMED], "有时限", "TIMED", .is_wide = true)            \
     FIELD("in_time_count", INTEGER, n[SW_STAT_IN_TIME], "按时答复", "ANSWERED IN TIME",            \
@@ -101,7 +105,38 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("alert_count", INTEGER, n[SW_STAT_ALERTS], "新增预警", "ALERTED")
 static const struct sw_result_type statistics_type = {"Statistics", SW_FIELDS(STATISTICS)};
 
-static void put_statistics(struct sw_call *call, const struct sw_stats_row *row)
+/* Returns the number of open cases that `case list` has for a row, or SW_NONE unless the row is
+ * that of a rule or an area. */
+static uint32_t count_listed(struct sw_call *call, const struct sw_stats_filter *f,
+                             const struct sw_backlog *by_area, struct sw_str key)
+{
+    const struct sw_engine *e = sw_call_engine(call);
+    uint32_t n = 0;
+
+    if (f->by == SW_GROUP_BY_TOWN || f->by == SW_GROUP_BY_VILLAGE) {
+        const uint32_t area =
+            sw_registry_area(&e->registry, sw_arena_printf(&call->arena, "%.*s%s", SW_STR_ARG(key),
+                                                           f->by == SW_GROUP_BY_TOWN ? "000" : ""));
+
+        return area == SW_NONE ? 0 : by_area[area].open;
+    }
+    if (f->by != SW_GROUP_BY_RULE)
+        return SW_NONE;
+    const uint32_t rule = sw_rule_find(e->rules, key);
+
+    for (uint32_t i = 0; i < sw_open_count(e); i++) {
+        const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
+        const uint32_t place = sw_place_of(e, c->subject);
+
+        n += sw_case_has_cause(e, c, key, rule) &&
+             sw_filter_area_matches(place == SW_NONE ? SW_STR("")
+                                                     : sw_area_code(&e->registry, place),
+                                    f->area, f->codes);
+    }
+    return n;
+}
+
+static void put_statistics(struct sw_call *call, const struct sw_stats_row *row, uint32_t listed)
 {
     const struct sw_sort_key key = {.text = row->key};
     const uint64_t *n = row->n;
@@ -186,6 +221,13 @@ static struct sw_str town_name(const struct sw_engine *e, struct sw_str prefix)
     return SW_STR("");
 }
 
+static struct sw_str rule_label(const struct sw_ruleset *rules, struct sw_str name)
+{
+    const uint32_t rule = sw_rule_find(rules, name);
+
+    return rule == SW_NONE ? SW_STR("") : rules->rule[rule].label;
+}
+
 static void add_row(void *ctx, const struct sw_stats_row *row)
 {
     struct groups *g = ctx;
@@ -196,6 +238,8 @@ static void add_row(void *ctx, const struct sw_stats_row *row)
     copy->label = sw_arena_str(&g->call->arena, row->label);
     if (g->by == SW_GROUP_BY_TOWN && row->label.n == 0)
         copy->label = town_name(sw_call_engine(g->call), row->key);
+    if (g->by == SW_GROUP_BY_RULE && row->label.n == 0)
+        copy->label = rule_label(sw_call_engine(g->call)->rules, row->key);
 }
 
 static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
@@ -205,7 +249,7 @@ static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
 
     f.by = g->by;
     f.all = g->all;
-    if (f.by == SW_GROUP_BY_TOWN && sw_call_engine(call) == NULL)
+    if (sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
     outlines = sw_call_outlines(call, SW_CASE_OUTLINES);
     if (outlines == NULL)
@@ -251,8 +295,12 @@ static enum sw_status report_stats(struct sw_call *call)
     if (status == SW_STATUS_OK)
         status = count_groups(&groups, f);
     if (status == SW_STATUS_OK) {
+        struct sw_backlog *by_area = sw_backlog_by_area(sw_call_engine(call));
+
         for (size_t i = 0; i < groups.rows.n; i++)
-            put_statistics(call, &groups.rows.at[i]);
+            put_statistics(call, &groups.rows.at[i],
+                           count_listed(call, &f, by_area, groups.rows.at[i].key));
+        free(by_area);
         SW_PUT_FIELDS(sw_call_result(call), WORTH);
     }
     free(groups.rows.at);

@@ -58,6 +58,14 @@
     " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
     " AND later.number = step.number AND later.kind = 'not_sent'"
 
+/* Selects the step that holds the case's state and causes for the alert in `step`. That is the
+ * first of their input and instant, so there is none if the alert is that itself. */
+#define EVIDENCE_STEP                                                                              \
+    " FROM step earlier WHERE step.kind IN ('raised', 'risen', 'cause')"                           \
+    " AND earlier.number = step.number AND earlier.id < step.id AND earlier.seq = step.seq"        \
+    " AND earlier.at = step.at AND earlier.kind NOT IN ('message', 'receipt')"                     \
+    " ORDER BY earlier.id LIMIT 1"
+
 /* The kinds of step that chase an answer. They are most of all steps, and no figure needs more of
  * them than their data, which about half of them lack. */
 #define IS_CHASING                                                                                 \
@@ -130,7 +138,8 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_TASK_COUNT] = "SELECT 'tasks', count(*) FROM task WHERE closed IS NULL AND unseen = 0",
     [QUERY_RECORD] = "SELECT id, " STEP_COLUMNS " FROM step ORDER BY id",
     [QUERY_STEP_OUTLINES] = ("SELECT id, " OUTLINE_COLUMNS ", (SELECT id" UNSENT_STEP "),"
-                             " (SELECT " STEP_TEXT UNSENT_STEP ") FROM step"
+                             " (SELECT " STEP_TEXT UNSENT_STEP "),"
+                             " (SELECT " STEP_DATA EVIDENCE_STEP ") FROM step"
                              " WHERE step.id > ?1 AND (length(data) > 0 OR NOT " IS_CHASING ")"
                              " ORDER BY step.id"),
     [QUERY_CASE_OUTLINES] =

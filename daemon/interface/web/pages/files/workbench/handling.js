@@ -71,6 +71,7 @@ export const progressOf = c => html`
   <span class=${c.is_held && toneOf(c.level) === 0 && 'bad'}>
     ${c.rank ? `排队第${c.rank}` : c.is_held ? '等待发送' : finalOutcome(c) || c.state.label}
   </span>
+  ${c.has_unvisited_alert && html`<small class="below">有新预警待核查</small>`}
   ${acknowledgementOf(c) && html`<small class="below">${acknowledgementOf(c)}</small>`}
 `;
 

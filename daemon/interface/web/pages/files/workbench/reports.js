@@ -132,7 +132,7 @@ export function Results({ at, go, places }) {
                 : title(f),
             '新增预警': 'alert_count',
             '在办': f =>
-              by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.open_count}</a>`,
+              by === 'month' ? f.open_count : html`<a href=${cases(f)}>${f.listed_count}</a>`,
             '按时答复': f => `${f.in_time_count}/${f.timed_count}`,
             '先行了解': 'question_count',
             '入户': 'visit_count',
