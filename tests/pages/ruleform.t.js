@@ -98,6 +98,16 @@ const BILLS = { 看什么: '医疗费结算', 怎么算: '自付费用合计' };
 // The label of this choice contains the county's term for monitored households.
 const whoIsPoor = async () => (await page.locator('[name=who] [value=poor]').textContent()).trim();
 
+await test('a filled form outlasts a look at other pages, until it is given up', async () => {
+  await write({ 规则名称: '草稿', ...BILLS, 多少: '3000' });
+  await tap(page, '全部规则');
+  await tap(page, '写本县规则');
+  await sees(page, '检查通过');
+  assert.equal(await page.locator('[name=line]').inputValue(), '3000');
+  await tap(page, '放弃草稿');
+  assert.equal(await page.locator('[name=label]').inputValue(), '');
+});
+
 await test('a new income line applies from 1 April', async () => {
   await open('tune');
   await page.getByLabel('收入监测线').fill('9200');

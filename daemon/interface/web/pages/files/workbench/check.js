@@ -1,10 +1,32 @@
-// check.js - has the daemon check a draft of the county's rules, for the form and the editor.
+// check.js - keeps a draft of the county's rules and has the daemon check it, for the form and the
+// editor.
 import { html, useEffect, useState } from './view.js';
-import { get } from './data.js';
+import { get, me } from './data.js';
 
 /** @typedef {{result?: Result<'tuning/check'>, error?: Failure, isBusy: boolean}} Check */
 
 const CHECK_DELAY = 600; // in milliseconds after the last keystroke
+
+/**
+ * Holds a draft, or undefined. It outlasts other pages and a new login, until the browser's tab is
+ * closed. A kept one is dropped if `isSpent` says so when the page opens.
+ * @template T
+ * @param {string} name
+ * @param {(kept: T) => boolean} isSpent
+ * @returns {[T | undefined, (draft: T | undefined) => void]}
+ */
+export function useKept(name, isSpent) {
+  const key = `${name} ${me.name}`;
+  const [draft, set] = useState(() => {
+    const kept = JSON.parse(sessionStorage.getItem(key) || 'null');
+    return /** @type {T | undefined} */ (kept && !isSpent(kept) ? kept : undefined);
+  });
+  useEffect(() => {
+    if (draft) sessionStorage.setItem(key, JSON.stringify(draft));
+    else sessionStorage.removeItem(key);
+  }, [draft]);
+  return [draft, set];
+}
 
 /**
  * Checks a draft whenever the typing pauses. The previous result stays meanwhile.

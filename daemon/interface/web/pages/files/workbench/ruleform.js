@@ -1,9 +1,9 @@
 // ruleform.js - the form that writes a common rule or amends a shipped one. The daemon supplies the
 // choices and writes the text.
-import { html, useEffect, useState } from './view.js';
+import { html, useEffect } from './view.js';
 import { useData } from './data.js';
 import { Card, Field, loaded } from './components.js';
-import { Checked, useCheck } from './check.js';
+import { Checked, useCheck, useKept } from './check.js';
 
 /**
  * @typedef {Record<string, string>} Filled the fields of office/rules/rule_form.h
@@ -153,9 +153,25 @@ function Fields({ sheet, shipped }) {
   `;
 }
 
+/**
+ * Holds what has been entered, until the rule in force changes or a new one of its name is in force.
+ * @param {ViewProps['all']} all
+ * @param {Filled} [saved]
+ * @returns {[Filled | undefined, (form?: Filled) => void]}
+ */
+function useEntered(all, saved) {
+  /** @param {Filled} form */
+  const basisOf = ({ label = '' }) =>
+    JSON.stringify(saved || all.tunable_rules.some(r => r.label === label.trim()));
+  /** @param {{form: Filled, basis: string}} draft */
+  const isSpent = draft => draft.basis !== basisOf(draft.form);
+  const [kept, set] = useKept(`form ${saved ? saved.rule : ''}`, isSpent);
+  return [kept && kept.form, form => set(form && { form, basis: basisOf(form) })];
+}
+
 /** @param {ViewProps & {choices: Sheet['choices'], saved?: Filled}} props */
-function Editing({ rule, choices, saved, setChanges, children }) {
-  const [edited, set] = useState(/** @type {Filled | undefined} */ (undefined));
+function Editing({ all, rule, choices, saved, setChanges, children }) {
+  const [edited, set] = useEntered(all, saved);
   const sheet = { choices, form: edited || saved || { level: 'yellow' }, set };
   const shipped = rule && rule.is_shipped ? rule : undefined;
   const entered = Object.fromEntries(
@@ -195,6 +211,7 @@ function Editing({ rule, choices, saved, setChanges, children }) {
       ${wanted && html`<${Checked} check=${check} />`}
       <div class="row">
         ${rule && rule.is_local && html`<button onClick=${() => set(edited && isBare ? undefined : { rule: rule.name })}>${edited && isBare ? keep : remove}</button>`}
+        ${edited && !(rule && rule.is_local && isBare) && html`<button onClick=${() => set(undefined)}>放弃草稿</button>`}
         ${children}
       </div>
     <//>

@@ -1,8 +1,8 @@
 // rules.js - the list of all rules and the editor of the county's own file, on the page of tune.js.
 // Like the form of ruleform.js, they only add to that page's `changes`.
 import { html, useEffect, useState } from './view.js';
-import { link, me, useData } from './data.js';
-import { Checked, useCheck } from './check.js';
+import { link, useData } from './data.js';
+import { Checked, useCheck, useKept } from './check.js';
 import { Card, Chips, Level, Search, loaded, matches } from './components.js';
 import { suffix } from './format.js';
 import { useFigures } from './reports.js';
@@ -160,17 +160,10 @@ function RuleList({ all, changes, setChanges, children }) {
  * @returns {[Draft, (draft: Draft) => void]}
  */
 function useDraft(active) {
-  const key = `rules ${me.name}`;
-  const [draft, set] = useState(() => {
-    /** @type {Draft} */
-    const kept = JSON.parse(sessionStorage.getItem(key) || 'null') || active;
-    return kept.text === active.text ? active : kept;
-  });
-  useEffect(() => {
-    if (draft.text === active.text) sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, JSON.stringify(draft));
-  }, [draft]);
-  return [draft, set];
+  /** @param {Draft} draft */
+  const isActive = draft => draft.text === active.text;
+  const [kept, set] = useKept('rules', isActive);
+  return [kept || active, draft => set(isActive(draft) ? undefined : draft)];
 }
 
 /** @param {{active: Draft, draft: Draft, setDraft: (draft: Draft) => void}} props */
