@@ -72,6 +72,7 @@ struct entry {
     struct sw_str what, who, text;
     struct sw_str signer; /* see struct sw_change_entry */
     int64_t times;        /* the number of reminders and escalations that the entry stands for */
+    bool is_news;         /* it stands for a new cause that was an alert */
     enum sw_step kind;
     struct sw_str state;        /* the case's state before the step */
     const struct sw_json *data; /* the data of the step, or NULL */
@@ -226,10 +227,12 @@ static void join(struct timeline *t, struct entry *earlier, const struct entry *
     if (e->treatment != NAMES) {
         struct entry *last = &t->entries.at[t->entries.n - 1];
         const int64_t times = earlier->times + e->times;
+        const bool is_news = earlier->is_news || e->is_news;
 
         memmove(earlier, earlier + 1, (size_t)(last - earlier) * sizeof(*earlier));
         *last = *e;
         last->times = times;
+        last->is_news = is_news;
     } else if (memmem(earlier->text.p, earlier->text.n, e->text.p, e->text.n) == NULL) {
         earlier->text = sw_arena_printf(&t->call->arena, "%.*s、%.*s", SW_STR_ARG(earlier->text),
                                         SW_STR_ARG(e->text));
@@ -299,12 +302,20 @@ static void follow_stages(struct timeline *t, const struct entry *e, struct sw_s
         complete(t, entered, e->at);
 }
 
+/* Checks whether the step after a new cause, or the end of the steps, says that it is no news. */
+static bool is_known(const struct sw_step_row *next)
+{
+    return next->number != 0 && sw_step_by_name(next->kind) == STEP_NOT_SENT &&
+           sw_step_says_known(next->text);
+}
+
 static void add_step(struct timeline *t, const struct sw_step_row *step)
 {
     const struct sw_json *data = sw_call_parse(t->call, step->data);
-    const struct entry e = entry_of(t, step, data);
+    struct entry e = entry_of(t, step, data);
     const struct sw_str label = sw_json_text(data, "state_label");
 
+    e.is_news = e.kind == STEP_CAUSE && !is_known(step + 1);
     add_entry(t, &e);
     follow_stages(t, &e, label.n > 0 ? sw_json_text(data, "state") : SW_STR(""));
     if (label.n == 0)
@@ -398,8 +409,11 @@ static bool is_automatic(const struct entry *e)
         [STEP_REPEATED] = true,  [STEP_MONITORED] = true,
         [STEP_CLOSED] = true};
     const bool is_workflow_event = e->kind < STEP_RAISED;
+    const struct sw_str next = sw_json_text(e->data, "state");
+    const bool moves_case = e->kind == STEP_WORKFLOW && next.n > 0 && !sw_str_eq(next, e->state);
 
-    return e->who.n == 0 && !is_workflow_event && !is_turning_point[e->kind];
+    return e->who.n == 0 && !is_workflow_event && !e->is_news && !moves_case &&
+           !is_turning_point[e->kind];
 }
 
 #define ENTRY(FIELD, FIELD_IF)                                                                     \

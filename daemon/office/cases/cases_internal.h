@@ -190,6 +190,8 @@ enum sw_status sw_visit_answers_check(struct sw_call *call, uint32_t household,
  * to catch a refusal of the visit's facts, so that it becomes a note and stops nothing. */
 struct sw_str *sw_visit_answers_submit(struct sw_call *call, struct sw_str id,
                                        const struct sw_typed_visit *visit, bool is_repeat);
+/* What those answers add to the result of the call. */
+extern const struct sw_result_type sw_visit_result_type;
 
 extern const struct sw_result_type sw_visit_form_type;
 

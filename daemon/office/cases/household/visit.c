@@ -454,6 +454,7 @@ const struct sw_operation sw_visit_operations[] = {
         .scope = "household",
         .needs_person = true,
         .handler = household_visit,
+        .result = &sw_visit_result_type,
     },
     {0},
 };

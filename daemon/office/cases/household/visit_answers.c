@@ -189,6 +189,11 @@ static bool has_gone_to_new_case(struct sw_call *call, const struct answers *a,
            !sw_case_is_unanswered(sw_call_engine(call), c);
 }
 
+#define VISIT_RESULT(FIELD, FIELD_IF)                                                              \
+    FIELD_IF(a->facts_refusal.n + a->verdict_refusal.n + a->measure_refusal.n > 0, "is_partial",   \
+             BOOLEAN, true, .description = "A part was refused, as the notes say.")
+const struct sw_result_type sw_visit_result_type = {SW_FIELDS(VISIT_RESULT)};
+
 static enum sw_status note_outcome(struct sw_call *call)
 {
     struct answers *a = call->context;
@@ -198,6 +203,7 @@ static enum sw_status note_outcome(struct sw_call *call)
         a->verdict_refusal = SW_STR("");
     if (call->offline.made_at != 0 && has_lost_part(call, a, c))
         sw_offline_forward(call, a->household, a->visit.as_typed);
+    SW_PUT_FIELDS(sw_call_result(call), VISIT_RESULT);
     if (a->facts_refusal.n > 0)
         sw_call_note(call, _("Not all figures and facts were recorded: %.*s."),
                      SW_STR_ARG(a->facts_refusal));

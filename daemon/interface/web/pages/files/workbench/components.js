@@ -403,7 +403,8 @@ function pointOut(form, error) {
 /**
  * Holds the state of what a Form or an Action submits. `send` runs a command as one submission,
  * after checking the `form`, if any. It shows the command's message and returns nothing, or returns
- * the error; sending again then counts as the same submission.
+ * the error; sending again then counts as the same submission. A command that has only partly
+ * succeeded returns its message as an Error.
  */
 function useSubmission() {
   const fresh = () =>
@@ -411,13 +412,15 @@ function useSubmission() {
       submission: newSubmission(),
     });
   const [{ submission, isBusy, error }, set] = useState(fresh);
-  /** @type {(run: () => Promise<string | void>, form?: HTMLFormElement) => Promise<Failure | undefined>} */
+  /** @type {(run: () => Promise<string | Error | void>, form?: HTMLFormElement) => Promise<Failure | undefined>} */
   async function send(run, form) {
     set({ submission, isBusy: true });
     notify('');
     try {
       if (form) check(form);
-      notify(await attempt(submission, run));
+      const said = await attempt(submission, run);
+      if (said instanceof Error) notify(said.message, said);
+      else notify(said);
     } catch (thrown) {
       const error = /** @type {Failure} */ (thrown);
       if (form) pointOut(form, error);
@@ -527,8 +530,8 @@ export function Field({ label, hint, options, any, initial, ...input }) {
  * A form with one primary button. `run` receives the values of the fields that are not empty, and
  * returns the message to show. If a field breaks its attributes or `run` throws, the error is shown
  * in the form and beside the fields that it names, and the user's input stays.
- * @param {{label: string, run: (values: FormValues) => Promise<string | void>, close?: () => void,
- *   children?: Content}} props
+ * @param {{label: string, run: (values: FormValues) => Promise<string | Error | void>, close?:
+ *   () => void, children?: Content}} props
  */
 export function Form({ label, run, close, children }) {
   const { send, isBusy, error } = useSubmission();

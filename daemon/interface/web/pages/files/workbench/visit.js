@@ -132,14 +132,14 @@ const Phone = ({ form }) => html`
 `;
 
 /**
- * Records the visit, and returns the message to show.
+ * Records the visit, and returns the message to show, as an error if a part was refused.
  * @param {VisitForm} form
  * @param {FormValues} values
  */
 async function record(form, values) {
   const entries = Object.entries(values);
   const referrals = entries.filter(([name]) => name.startsWith('refer.'));
-  const { notes = [] } = await post('household/visit', {
+  const { notes = [], is_partial } = await post('household/visit', {
     household: form.household.id,
     revision: form.revision,
     case: form.case,
@@ -147,7 +147,9 @@ async function record(form, values) {
     refer: referrals.map(([, value]) => value).join(',') || undefined,
     ...withFacts(Object.fromEntries(entries.filter(entry => !referrals.includes(entry)))),
   });
-  return ['记下了。', ...notes].join('');
+  return is_partial
+    ? new Error(['只记下了一部分。', ...notes].join(''))
+    : ['记下了。', ...notes].join('');
 }
 
 /** @param {{initial: VisitForm, close: () => void}} props */
