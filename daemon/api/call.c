@@ -480,7 +480,7 @@ static void audit(struct sw_call *call, struct sw_str object)
 {
     struct sw_str subject = sw_str(call->op->audit);
 
-    if (sw_call_is_export(call))
+    if (sw_call_is_download(call))
         sw_audit_add(call, "viewed", sw_export_subject(call),
                      SW_OBJECT(call, {"area", sw_json_text(&call->args, "area")},
                                {"address", call->address}));

@@ -66,13 +66,19 @@ struct sw_str sw_audit_object(struct sw_call *call)
     return SW_STR("");
 }
 
+bool sw_call_is_download(const struct sw_call *call)
+{
+    return sw_call_is_export(call) || (call->output == SW_OUTPUT_CSV &&
+                                       sw_str_starts(sw_str(call->op->audit), SW_STR("list/")));
+}
+
 /* Returns the subject of the record of a call that is about `object`, which may be empty. */
 static struct sw_str subject_of(struct sw_call *call, struct sw_str object)
 {
     const struct sw_operation *op = call->op;
     struct sw_str declared = sw_str(op->audit);
 
-    if (sw_call_is_export(call))
+    if (sw_call_is_download(call))
         return sw_export_subject(call);
     if (object.n > 0)
         return object;

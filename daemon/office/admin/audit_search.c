@@ -309,7 +309,7 @@ static struct sw_str list_text(struct sw_str kind, struct sw_str id, struct sw_a
         "audit", "审计记录", "page", "手机页", "staff", "人员和岗位", "roll", "名册",
         "upcoming", "接下来的事", "benefits", "政策找人", "incomes", "各户收入", "applications", "农户申报",
         "to-enter", "待录国家系统的事项", "differences", "与名册不一致的数据",
-        "changes", "同步给其他系统的变更", NULL};
+        "changes", "同步给其他系统的变更", "report month", "月报", NULL};
     /* clang-format on */
     const struct sw_operation *op = sw_operation_find(id);
     const char *name = label_in(lists, id);

@@ -497,8 +497,11 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                                      ? VERDICT_TRUE
                                      : sw_verdict_of(a->event);
 
-    sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
-               logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
+    if (a->event == ON_NOT_TRUE)
+        sw_step_denial(e, index, a->reason_digit, sw_intern_text(ids, a->by), words_of(e, a));
+    else
+        sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
+                   logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
     if (event == ON_CONTRADICTED) {
         c->proposer = said == VERDICT_FALSE ? a->by : c->verdict_by;
         sw_step(e, index, STEP_CONTRADICTED, "和 %.*s 说的不一致，由上一级裁定",
@@ -608,7 +611,7 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
 
     if (!a->is_visit_recorded)
         sw_case_record_visit(e, sw_case_at(e, index), a->by);
-    sw_step_by(e, index, STEP_NOT_TRUE, sw_cadre_id(e, a->by), words_of(e, a));
+    sw_step_denial(e, index, a->reason_digit, sw_cadre_id(e, a->by), words_of(e, a));
     sw_case_edit(e, index)->proposer = a->by;
     sw_case_edit(e, index)->reason = a->reason_digit;
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);

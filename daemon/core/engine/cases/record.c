@@ -12,6 +12,7 @@
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/family.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/engine/state/work.h"
@@ -420,8 +421,9 @@ static void attach_family(struct sw_engine *e, uint32_t index, struct sw_str act
     sw_buf_free(&out);
 }
 
-void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
-                struct sw_str text)
+/* Appends a step. If a person took it, the audit calls it `label`. */
+static void add_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *label,
+                     struct sw_str actor, struct sw_str text)
 {
     struct sw_change *c = sw_change_of(e, index);
     const bool is_by_person = !sw_str_is(actor, "engine") && !sw_str_is(actor, "gateway");
@@ -434,8 +436,7 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     e->cases->at[index].steps++;
     if (is_by_person)
         sw_audit_change(e, (struct sw_audited_change){e->cases->at[index].subject,
-                                                      sw_author_or(e, actor),
-                                                      sw_step_kinds[kind].chinese,
+                                                      sw_author_or(e, actor), label,
                                                       .case_number = sw_case_number(e, index)});
     sw_fx_step(e, &(struct sw_step_row){
                       .number = sw_case_number(e, index),
@@ -450,6 +451,18 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     if (is_by_person && e->ctx.author.made_at != 0)
         sw_step_attach(e, "made_us",
                        sw_arena_printf(&e->arena, "%lld", (long long)e->ctx.author.made_at));
+}
+
+void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct sw_str actor,
+                struct sw_str text)
+{
+    add_step(e, index, kind, sw_step_kinds[kind].chinese, actor, text);
+}
+
+void sw_step_denial(struct sw_engine *e, uint32_t index, uint8_t reason, struct sw_str actor,
+                    struct sw_str text)
+{
+    add_step(e, index, STEP_NOT_TRUE, sw_denial_label(e, reason), actor, text);
 }
 
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)

@@ -14,6 +14,10 @@
 /* The start of the text of a step that denies only a new alert of a case. */
 #define SW_DENIED_PREFIX "新的预警无风险："
 
+/* Appends a STEP_NOT_TRUE like sw_step_by(). The audit names it by the digit of its reason. */
+void sw_step_denial(struct sw_engine *e, uint32_t index, uint8_t reason, struct sw_str actor,
+                    struct sw_str text);
+
 /* Checks whether a stored step asks one informant. Others of its kind state the votes' result. */
 static inline bool sw_step_asks_informant(enum sw_step kind, struct sw_str text)
 {

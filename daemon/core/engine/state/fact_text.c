@@ -1,5 +1,6 @@
 /* fact_text.c - words the fields of schema.yaml and of the register, and their values. */
 #include "core/engine/state/fact_text.h"
+#include "base/text/scan.h"
 #include "base/text/word_list.h"
 #include "core/engine/state/accounts.h"
 
@@ -41,6 +42,18 @@ struct sw_str sw_field_label(const struct sw_field *f)
     return SW_LABEL_OR_NAME(f);
 }
 
+/* Returns the names of the cadres whose ids are joined by commas. */
+static struct sw_str crew_names(struct sw_engine *e, struct sw_str ids)
+{
+    struct sw_buf names = {0};
+    struct sw_str id;
+
+    while (ids.n > 0 && sw_str_split(&ids, ',', &id))
+        sw_buf_printf(&names, "%s%.*s", names.n > 0 ? "、" : "",
+                      SW_STR_ARG(sw_account_label(e, id, &e->arena)));
+    return sw_buf_move(&names, &e->arena);
+}
+
 struct sw_str sw_named_label(struct sw_engine *e, const struct sw_field *f, struct sw_str text)
 {
     static const char *const staff[] = {"cadre", "leader", "stand_in", "visitor", "recorder", NULL};
@@ -48,5 +61,7 @@ struct sw_str sw_named_label(struct sw_engine *e, const struct sw_field *f, stru
 
     if (sw_word_is_among(f->name, staff))
         return sw_account_label(e, text, &e->arena);
+    if (sw_str_is(f->name, "cadres") || sw_str_is(f->name, "leaders"))
+        return crew_names(e, text);
     return rule == SW_NONE ? text : e->rules->rule[rule].label;
 }

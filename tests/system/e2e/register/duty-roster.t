@@ -29,6 +29,7 @@ is "$(town)" "07 18-09 08 李主任" "a shift is set by weekdays, in the townshi
 shouwang duty set 周镇长 --area 大溪镇 --leader --from "周六 18:00" --until 08:00
 shouwang duty set 王伟 --replaces 李主任 --from "2026-03-08 20:00" --until "mon 08:00"
 is "$(town)" "07 18-08 08 李主任,07 18-08 08 周镇长*,08 08-08 20 李主任,08 20-09 08 王伟" "a leader joins, and a night is swapped"
+like "$(shouwang audit list changed)" "带班领导：周镇长" "the audit names the people"
 is "$(town --next)" "07 18-08 08 李主任,07 18-08 08 周镇长*" "--next stops at the next shift"
 shouwang staff leave 王伟 --from 2026-03-08 --until 2026-03-08 --stand-in 赵队长
 is "$(items duty list | jq -r 'select(.is_on_leave).stand_in.name')" 赵队长 "the list names the stand-in"
