@@ -74,7 +74,7 @@ await test('entry: no endpoint lets a wrong role take a step, and the county cho
   await desk.getByLabel('城镇住房').selectOption('无');
   await inspect(desk, 'assets', [1440]);
   await tap(desk, '比对过了，符合条件');
-  await sees(desk, '车辆未查，城镇住房无');
+  await sees(desk, '小汽车未查，城镇住房无');
   await desk.close();
   assert.equal((await ask('team', `/form/${N}/notice`)).status, 409);
   await agree(['team'], 'review');

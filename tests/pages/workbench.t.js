@@ -165,7 +165,7 @@ await test('a town sees its own, and gives a household a cadre', async () => {
   await open('todo?kind=unowned_household', town);
   await inspect(town, 'unowned');
   await say(town, '指定责任人', '没有此人');
-  await sees(town, '名册里没有这个人');
+  await sees(town, '没有找到这位干部');
   await say(town, '指定责任人', '程敬堂');
   await town.getByText('户尾号1059').waitFor({ state: 'detached' });
   await town.context().close();

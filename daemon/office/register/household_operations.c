@@ -123,8 +123,9 @@ static enum sw_status household_assign(struct sw_call *call)
         return sw_call_fail(call, SW_STATUS_NOT_FOUND,
                             _("this case does not exist or is not yours"));
     if (sw_cadre_name(sw_call_engine(call), cadre).n == 0)
-        return sw_call_fail(call, SW_STATUS_INVALID,
-                            _("no cadre or more than one has this name; give the phone number"));
+        return sw_call_fail(
+            call, SW_STATUS_INVALID,
+            _("no cadre has this name or phone; for a shared name, give the phone"));
     if (row.household.n == 0)
         return sw_call_fail(call, SW_STATUS_CONFLICT,
                             _("this case is about an area, whose work team is responsible"));

@@ -143,7 +143,7 @@ static enum sw_status find_cadre(struct sw_call *call, struct sw_str id, uint32_
     if (id.n == 0 || (*cadre != SW_NONE && !r->cadre[*cadre].is_retracted))
         return SW_STATUS_OK;
     return sw_call_fail(call, SW_STATUS_INVALID,
-                        _("no cadre or more than one has this name; give the phone number"));
+                        _("no cadre has this name or phone; for a shared name, give the phone"));
 }
 
 /* Stores the edited crew in *now. Returns false if it would be too large. */

@@ -148,7 +148,8 @@ static uint32_t find_cadre(struct form *f, const char *argument)
 
     if (cadre != SW_NONE && !f->r->cadre[cadre].is_retracted)
         return cadre;
-    FAIL(f, SW_STATUS_INVALID, _("no cadre or more than one has this name; give the phone number"));
+    FAIL(f, SW_STATUS_INVALID,
+         _("no cadre has this name or phone; for a shared name, give the phone"));
     return SW_NONE;
 }
 

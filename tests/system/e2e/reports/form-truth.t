@@ -169,7 +169,7 @@ table='县|平川县|later|restored
 核查结果|无风险|denied|unconfirmed disputed
 提议|干部的提议|entered|merged other
 比对结果|符合条件|moved|green merged unchecked
-比对结果|车辆无，城镇住房未查，经商办企业无|entered|declined
+比对结果|小汽车无，城镇住房未查，经商办企业无|entered|declined
 比对结果|没有记录各项比对结果|green|entered
 村级意见|全票通过|entered|unchecked merged moved
 公示依据|入户核实|entered|green leaving

@@ -7,7 +7,7 @@
 #include "core/engine/state/records.h"
 #include <math.h>
 
-const struct sw_asset sw_assets[SW_ASSETS] = {{"car", "车辆"},
+const struct sw_asset sw_assets[SW_ASSETS] = {{"car", "小汽车"},
                                               {"town_house", "城镇住房"},
                                               {"business", "经商办企业"},
                                               {"public_salary", "财政供养人员"}};

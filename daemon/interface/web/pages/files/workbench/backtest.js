@@ -89,8 +89,8 @@ const isMissed = f => f.kind.name === 'missed';
 /** @param {Schema<'Detection'>} f */
 function findingText(f) {
   const days = f.lead_days || 0;
-  const when =
-    days === 0 ? '查实当天预警' : days > 0 ? `查实前${days}天预警` : `比查实晚${-days}天才预警`;
+  const sameDay = f.kind.name === 'late' ? '查实当天，入户以后才预警' : '查实当天预警';
+  const when = days === 0 ? sameDay : days > 0 ? `查实前${days}天预警` : `比查实晚${-days}天才预警`;
   return isMissed(f) ? f.kind.label : when;
 }
 
