@@ -449,6 +449,8 @@ static struct request confirmation_of(const struct page *p, uint32_t first)
 static struct request request_of(const struct page *p)
 {
     uint32_t rule = sw_open_question(p->e, p->c->subject);
+    const struct sw_str hindrance =
+        p->cadre == SW_NONE ? SW_STR("") : sw_approver_hindrance(p->e, p->c, p->cadre);
 
     if (p->is_voting)
         return (struct request){sw_is_area(p->c->subject) ? "name_households" : "vote",
@@ -472,6 +474,8 @@ static struct request request_of(const struct page *p)
                                                 SW_STR_ARG(p->e->rules->rule[rule].question))};
     if (p->state->votes && p->sees_all && is_regular_visit_due(p))
         return (struct request){"await_votes", SW_STR("定期走访到期了，去时把这件事一并问清")};
+    if (hindrance.n > 0 && offers(p, ON_DISAGREED))
+        return (struct request){request_of_state(p), hindrance};
     if (offers(p, ON_PAPERS))
         return (struct request){"help", SW_STR("已经帮上，请补办手续")};
     return (struct request){request_of_state(p), p->state->hint};

@@ -208,7 +208,22 @@ static void report(struct sw_engine *e, const struct sw_staff_entry *was,
         sw_notice_queue_text(e, former, NOTICE_WITNESS, account_text(e, SW_STR("岗位有改动")));
 }
 
-/* Reports the newest shift with a row for each of its people, since each has gained. */
+/* Checks whether a cadre was on duty at the start of a shift before that shift was set. */
+static bool was_on_duty(const struct sw_registry *r, const struct sw_shift *s, uint32_t cadre)
+{
+    uint32_t at = s->older;
+
+    while (at != SW_NONE && (r->shift[at].from > s->from || r->shift[at].until <= s->from))
+        at = r->shift[at].older;
+    for (uint32_t i = 0; at != SW_NONE && i < r->shift[at].crew.n; i++) {
+        if (r->shift[at].crew.cadre[i] == cadre)
+            return true;
+    }
+    return false;
+}
+
+/* Reports the newest shift with a row for each of its people, since each has gained. Those who join
+ * come first, because the first row heads the report. */
 static void report_shift(struct sw_engine *e, const struct sw_staff_entry *was,
                          const struct officers *officers)
 {
@@ -216,8 +231,12 @@ static void report_shift(struct sw_engine *e, const struct sw_staff_entry *was,
 
     if (s->crew.n == 0)
         report(e, was, officers, SW_NONE, SW_NONE, sw_shift_text(e, s, SW_NONE));
-    for (uint32_t i = 0; i < s->crew.n; i++)
-        report(e, was, officers, SW_NONE, s->crew.cadre[i], sw_shift_text(e, s, i));
+    for (int stays = 0; stays < 2; stays++) {
+        for (uint32_t i = 0; i < s->crew.n; i++) {
+            if (was_on_duty(&e->registry, s, s->crew.cadre[i]) == stays)
+                report(e, was, officers, SW_NONE, s->crew.cadre[i], sw_shift_text(e, s, i));
+        }
+    }
 }
 
 /* Checks whether the event is `household assign` in favour of somebody who has work already. */

@@ -270,6 +270,20 @@ bool sw_counts_as_one(const struct sw_engine *e, uint32_t a, uint32_t b)
     return a != SW_NONE && sw_account_counts_as(e, account_of(e, a), b);
 }
 
+const struct sw_review_item *sw_report_joining(const struct sw_engine *e, uint32_t a, uint32_t b)
+{
+    const struct sw_review_item *item;
+
+    if (!sw_counts_as_one(e, a, b) || are_one(e, account_of(e, a), account_of(e, b)))
+        return NULL;
+    for (uint32_t i = 0; (item = sw_review_at(e, i)) != NULL; i++) {
+        if ((has_given_to(e, item, account_of(e, a)) && sw_account_counts_as(e, item->author, b)) ||
+            (has_given_to(e, item, account_of(e, b)) && sw_account_counts_as(e, item->author, a)))
+            return item;
+    }
+    return NULL;
+}
+
 /* ---- persisted rows ----------------------------------------------------------------------- */
 
 static const struct sw_member columns[] = {

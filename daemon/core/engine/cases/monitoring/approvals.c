@@ -6,14 +6,20 @@
  * down, and a step that only records a fact, are open to everybody whom the workflow admits. */
 #include "core/engine/cases/cases_internal.h"
 #include "core/engine/cases/monitoring/objections.h"
+#include "core/engine/state/accounts.h"
+#include "core/engine/state/change_reports.h"
+
+/* Checks whether the proposer may give the approval of this state. */
+static bool is_in_village(const struct sw_workflow_state *st)
+{
+    return (st->role == ROLE_CADRE || st->role == ROLE_TEAM) && !st->decides;
+}
 
 /* Returns a refusal if the cadre's earlier part in the case rules out an approval in state `st`. */
 static struct sw_str earlier_part(const struct sw_engine *e, const struct sw_case *c,
                                   const struct sw_workflow_state *st, uint32_t cadre)
 {
-    const bool is_in_village = (st->role == ROLE_CADRE || st->role == ROLE_TEAM) && !st->decides;
-
-    if (!is_in_village && sw_counts_as_one(e, cadre, c->proposer))
+    if (!is_in_village(st) && sw_counts_as_one(e, cadre, c->proposer))
         return SW_STR("不能由提出的人自己同意");
     for (uint8_t i = 0; i < WORKFLOW_APPROVALS && st->approval > 0; i++) {
         if (i + 1 != st->approval && sw_counts_as_one(e, cadre, c->approver[i]))
@@ -58,6 +64,32 @@ struct sw_str sw_approver_refusal(const struct sw_engine *e, const struct sw_cas
             return SW_STR("最后一步只有您能办，这一步要换一个人");
     }
     return earlier_part(e, c, st, cadre);
+}
+
+struct sw_str sw_approver_hindrance(struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
+{
+    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
+    uint32_t earlier[WORKFLOW_APPROVALS + 1] = {is_in_village(st) ? SW_NONE : c->proposer};
+    struct sw_str text = SW_STR("");
+
+    if (sw_approver_refusal(e, c, cadre).n == 0)
+        return text;
+    for (uint8_t i = 0; i < WORKFLOW_APPROVALS; i++)
+        earlier[i + 1] = st->approval == 0 || i + 1 == st->approval ? SW_NONE : c->approver[i];
+    for (size_t i = 0; i < SW_COUNTOF(earlier); i++) {
+        const struct sw_review_item *report = sw_report_joining(e, cadre, earlier[i]);
+
+        if (report == NULL && sw_counts_as_one(e, cadre, earlier[i]))
+            return SW_STR("");
+        if (report != NULL)
+            text = sw_arena_printf(
+                &e->arena,
+                "重要改动通报（待办%u）还没有核对，%.*s和前面经办的%.*s暂时算同一个人，不能同意。"
+                "请另一位专干在那条通报上点“核对过了”",
+                report->number, SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, cadre), &e->arena)),
+                SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, earlier[i]), &e->arena)));
+    }
+    return text;
 }
 
 bool sw_is_approval(struct sw_engine *e, const struct sw_case *c, enum sw_case_event event)
