@@ -10,8 +10,8 @@ rules:
     help: 近12个月看病自付减去报销，确诊大病的加上误工，占家底百分之几就加几分。
     category: health
     let:
-      # up_to：报销只抵在它以前的账单。去年那笔过了期，它的报销不能抵今年的
-      refunded: medical.refund.within(days(365)).up_to(medical.bill, self_paid).sum(amount)
+      # up_to：报销只抵在它以前的账单，先抵本人的。去年那笔过了期，它的报销不能抵今年的
+      refunded: medical.refund.within(days(365)).up_to(medical.bill, self_paid, person).sum(amount)
       paid: medical.bill.within(days(365)).sum(self_paid) - refunded
       diagnoses: health.severe.including_former().within(days(365)).count() # 人去世、迁出了也算
       cost: math.greatest(0, paid) + wage * 0.3 * diagnoses # 一场大病，另算三成的年工资作误工
@@ -29,7 +29,8 @@ rules:
     category: health
     let:
       paid: >-
-        medical.bill.this_year().sum(self_paid) - medical.refund.this_year().up_to(medical.bill, self_paid).sum(amount)
+        medical.bill.this_year().sum(self_paid)
+        - medical.refund.this_year().up_to(medical.bill, self_paid, person).sum(amount)
     when: "paid > 0 && paid >= (hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other)"
     level: yellow
     ask: 1 # 只用于黄色：1 是迹象重，不问就入户；2 是先问
@@ -45,7 +46,7 @@ rules:
     let:
       line: "hh.kind in poor_kinds ? p.bill_line_poor : p.bill_line_other"
       bills: medical.bill.last_year()
-      paid: bills.sum(self_paid) - medical.refund.last_year().up_to(medical.bill, self_paid).sum(amount)
+      paid: bills.sum(self_paid) - medical.refund.last_year().up_to(medical.bill, self_paid, person).sum(amount)
       # 去年预警、办结以前的账单本来就够线的，已经看过，不再预警
       unseen: >-
         alert.raised.last_year().exists() || case.cleared.last_year().exists()

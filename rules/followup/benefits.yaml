@@ -307,7 +307,7 @@ rules:
         && (tekun.listed.exists(person == member.id) || dibao.listed.exists(person == member.id))
       bills: illness_bills.where(person == member.id)
       refunds: medical.refund.within(days(365)).where(person == member.id)
-      refunded: refunds.up_to(medical.bill.where(person == member.id), self_paid).sum(amount)
+      refunded: refunds.up_to(medical.bill.where(person == member.id), self_paid, person).sum(amount)
       paid: math.greatest(0, bills.sum(self_paid) - refunded)
       unaided: >-
         bills.where(self_paid > 0 && relief.orValue(0) == 0).unless(medical.refund.where(payer == "relief"), person)

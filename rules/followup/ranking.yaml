@@ -23,7 +23,7 @@ macros:
   income_known: hh.income_12m
 
   # 报销、赔付只抵同期在它以前的花销：去年那笔过了期，它的报销不能抵今年的
-  year_refunds: medical.refund.within(days(365)).up_to(medical.bill, self_paid).sum(amount)
+  year_refunds: medical.refund.within(days(365)).up_to(medical.bill, self_paid, person).sum(amount)
   year_payouts: >-
     insurance.paid.within(days(365)).up_to(disaster.loss, loss).up_to(accident.fire, loss).up_to(farm.loss, amount)
       .sum(amount)

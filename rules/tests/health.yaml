@@ -23,6 +23,22 @@ tests:
       - {on: 2025-03-10, medical.bill: {person: 李四, kind: inpatient, self_paid: 14000}}
       - {on: 2025-04-01, medical.refund: {person: 李四, payer: relief, amount: 2000}}
     expect: {2025-02-28: 25, 2025-03-01: off, 2025-03-10: 70, 2025-04-01: 60, 2025-06-02: 60}
+  - rule: hospital_bills
+    name: 只写到月的报销记在1日，抵得了这个月的账单，抵不了下个月的
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    events:
+      - {on: 2024-03-01, medical.refund: {person: 张三, payer: relief, amount: 9000}}
+      - {on: 2024-03-15, medical.bill: {person: 张三, kind: inpatient, self_paid: 4000}}
+      - {on: 2024-04-01, medical.bill: {person: 张三, kind: inpatient, self_paid: 3000}}
+    expect: {2024-03-15: off, 2024-04-01: 15}
+  - rule: hospital_bills
+    name: 报销先抵本人的账单，哪怕它过了期；多出来的才抵家里别人的
+    household: {kind: none, income_12m: 40000, cushion: 1}
+    events:
+      - {on: 2024-03-02, medical.bill: {person: 张三, kind: inpatient, self_paid: 9000}}
+      - {on: 2024-05-02, medical.bill: {person: 李四, kind: inpatient, self_paid: 6000}}
+      - {on: 2024-06-02, medical.refund: {person: 张三, payer: relief, amount: 10000}}
+    expect: {2024-06-02: 25, 2025-03-02: 25, 2025-05-02: off}
   - rule: bills_over_line
     name: 年初报的是去年的账，不抵今年的
     household: {kind: out}

@@ -80,8 +80,7 @@ struct window {
 enum { WINDOWS_MAX = 6, ENDINGS_MAX = 3, WHERES_MAX = 6 };
 
 /* A compiled S.unless(T, key) step: an event of S stops counting once a matching event of T
- * follows. `stream` is the id of T. It also stands for S.up_to(T, field), with that field of T in
- * `other_key`. */
+ * follows. `stream` is the id of T. It also stands for S.up_to(T, field, key). */
 struct ending {
     uint16_t stream;
     uint32_t source;
@@ -89,8 +88,8 @@ struct ending {
      * the same value in the field `key` follows. These are the indexes of that field in S and in T.
      * Both are -1 if no key is given. */
     int16_t key, other_key;
-    bool is_timed; /* relief ends trouble, so the same day is not enough */
-    bool is_cap;   /* the step is up_to() */
+    int16_t amount; /* the index in T of up_to()'s field, or -1 for unless() */
+    bool is_timed;  /* relief ends trouble, so the same day is not enough */
     uint64_t need;
     struct code *where[WHERES_MAX];
     uint8_t n_wheres;

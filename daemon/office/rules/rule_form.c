@@ -65,12 +65,12 @@ static const struct choice fixed_choices[] = {
 /* The sums that can be taken net of aid. The aid is in the field `amount` of its records. */
 static const struct {
     const char *record, *field, *aid;
-    bool follows; /* the aid repays earlier costs, and so cannot offset later ones */
+    const char *cap; /* for aid that repays earlier costs, and so cannot offset later ones */
 } net_sums[] = {
-    {"medical.bill", "self_paid", "medical.refund", true},
-    {"edu.fee", "self_paid", "edu.aid", false},
-    {"disaster.loss", "loss", "insurance.paid", true},
-    {"farm.loss", "amount", "insurance.paid", true},
+    {"medical.bill", "self_paid", "medical.refund", ".up_to(medical.bill, self_paid, person)"},
+    {"edu.fee", "self_paid", "edu.aid", ""},
+    {"disaster.loss", "loss", "insurance.paid", ".up_to(disaster.loss, loss)"},
+    {"farm.loss", "amount", "insurance.paid", ".up_to(farm.loss, amount)"},
 };
 
 /* The number of workers, which few registers state. Most give each member's ability to work. */
@@ -123,9 +123,7 @@ static void add_measures(struct choices *c, const struct sw_stream *st, const st
             continue;
         net.name = TEXT_OF(c, "net.%s", name);
         net.label = TEXT_OF(c, "%s合计，扣除%s", label, SW_LABEL_OR_NAME(aid).p);
-        net.aid = net_sums[i].follows
-                      ? TEXT_OF(c, "%s.up_to(%s, %s)", aid->name.p, st->name.p, name)
-                      : aid->name.p;
+        net.aid = TEXT_OF(c, "%s%s", aid->name.p, net_sums[i].cap);
         *SW_ADD(c->all) = net;
     }
     one.name = TEXT_OF(c, "max.%s", name);

@@ -175,28 +175,34 @@ static const struct sw_stream_decl *other_stream(struct checker *ck, struct node
     return NULL;
 }
 
-static const struct sw_type *unless(struct checker *ck, struct node *n)
+/* Checks the argument `at`, if the call has it: a field by which events of `other` are paired. */
+static const struct sw_type *paired(struct checker *ck, struct node *n,
+                                    const struct sw_stream_decl *other, uint32_t at)
 {
-    const struct sw_stream_decl *ending = other_stream(ck, n);
     const struct sw_stream_decl *stream = stream_of(n)->stream;
     int32_t a;
     int32_t b;
 
-    if (ending == NULL)
-        return &sw_error_type;
-    if (n->n_args == 2)
+    if (n->n_args == at)
         return stream_of(n);
-    a = key_field(ck, n->arg[2], stream);
-    b = a < 0 ? -1 : key_field(ck, n->arg[2], ending);
+    a = key_field(ck, n->arg[at], stream);
+    b = a < 0 ? -1 : key_field(ck, n->arg[at], other);
     if (b < 0)
         return &sw_error_type;
-    if (!sw_type_same(stream->fields[a].type, ending->fields[b].type)) {
-        sw_check_error(ck, n->arg[2], _("%.*s is not the same kind of field in %.*s and %.*s"),
-                       SW_STR_ARG(n->arg[2]->name), SW_STR_ARG(stream->name),
-                       SW_STR_ARG(ending->name));
+    if (!sw_type_same(stream->fields[a].type, other->fields[b].type)) {
+        sw_check_error(ck, n->arg[at], _("%.*s is not the same kind of field in %.*s and %.*s"),
+                       SW_STR_ARG(n->arg[at]->name), SW_STR_ARG(stream->name),
+                       SW_STR_ARG(other->name));
         return &sw_error_type;
     }
     return stream_of(n);
+}
+
+static const struct sw_type *unless(struct checker *ck, struct node *n)
+{
+    const struct sw_stream_decl *ending = other_stream(ck, n);
+
+    return ending == NULL ? &sw_error_type : paired(ck, n, ending, 2);
 }
 
 static const struct sw_type *up_to(struct checker *ck, struct node *n)
@@ -207,7 +213,7 @@ static const struct sw_type *up_to(struct checker *ck, struct node *n)
     if (field < 0)
         return &sw_error_type;
     if (sw_type_is(costs->fields[field].type, SW_KMONEY))
-        return stream_of(n);
+        return paired(ck, n, costs, 3);
     sw_check_error(ck, n->arg[2], _("%.*s is no amount of money"), SW_STR_ARG(n->arg[2]->name));
     return &sw_error_type;
 }
@@ -344,7 +350,7 @@ static const struct step_rule steps[] = {
     {"ends_within", STEP_ENDS, 1, 1, false, by_end},
     {"where", STEP_WHERE, 1, 1, false, where},
     {"unless", STEP_UNLESS, 1, 2, false, unless},
-    {"up_to", STEP_UP_TO, 2, 2, false, up_to},
+    {"up_to", STEP_UP_TO, 2, 3, false, up_to},
     {"including_former", STEP_WITH_FORMER, 0, 0, false, same_stream},
     {"ended", STEP_ENDED, 0, 0, false, same_stream},
     {"by_month", STEP_BY_MONTH, 1, 1, false, by_month},

@@ -151,6 +151,7 @@ static void check_retention(struct emitter *e, const struct symbol *s, const str
 static void add_ending(struct emitter *e, const struct node *n, struct read *r)
 {
     const struct node *from = sw_skip_alias(n->arg[1]);
+    const uint32_t key = n->index == STEP_UP_TO ? 3 : 2; /* the argument that pairs events */
     struct ending *ending;
 
     if (r->n_endings == ENDINGS_MAX) {
@@ -158,7 +159,7 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
         return;
     }
     ending = &r->ending[r->n_endings++];
-    ending->key = ending->other_key = -1;
+    ending->key = ending->other_key = ending->amount = -1;
     while (from->kind == N_CALL || from->kind == N_LOOP) {
         add_where(e, from->arg[1], ending->where, &ending->n_wheres, &ending->need);
         from = sw_skip_alias(from->arg[0]);
@@ -169,12 +170,14 @@ static void add_ending(struct emitter *e, const struct node *n, struct read *r)
     note_retention(r, from->symbol->stream);
     sw_set_add(&e->uses->streams, ending->stream);
     if (n->index == STEP_UP_TO) {
-        r->is_capped = ending->is_cap = true;
-        ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
-        ending->need |= UINT64_C(1) << ending->other_key;
-    } else if (n->n_args > 2) {
-        ending->key = (int16_t)sw_stream_field_index(n->type->stream, n->arg[2]->name);
-        ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
+        r->is_capped = true;
+        ending->amount = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[2]->name);
+        SW_ASSERT(ending->amount >= 0);
+        ending->need |= UINT64_C(1) << ending->amount;
+    }
+    if (n->n_args > key) {
+        ending->key = (int16_t)sw_stream_field_index(n->type->stream, n->arg[key]->name);
+        ending->other_key = (int16_t)sw_stream_field_index(from->symbol->stream, n->arg[key]->name);
         /* The type checker has verified that both streams have the field that unless() uses to
          * match their events. */
         SW_ASSERT(ending->key >= 0 && ending->other_key >= 0);
@@ -273,7 +276,7 @@ static void note_absences(struct emitter *e, const struct read *r)
     if (counts)
         sw_emit_absence(e, r->stream, 0);
     for (uint32_t i = 0; i < r->n_endings; i++) {
-        if (!r->ending[i].is_cap)
+        if (r->ending[i].amount < 0)
             sw_emit_absence(e, r->ending[i].stream, r->stream);
     }
 }
@@ -338,7 +341,8 @@ static bool codes_equal(struct code *const *a, struct code *const *b, uint32_t n
 static bool endings_equal(const struct ending *a, const struct ending *b)
 {
     return a->stream == b->stream && a->key == b->key && a->other_key == b->other_key &&
-           a->n_wheres == b->n_wheres && codes_equal(a->where, b->where, a->n_wheres);
+           a->amount == b->amount && a->n_wheres == b->n_wheres &&
+           codes_equal(a->where, b->where, a->n_wheres);
 }
 
 static bool reads_equal(const struct read *a, const struct read *b)

@@ -136,6 +136,11 @@ static void describe_cap(struct readback *t, const struct node *n)
     describe_chosen(t, n->arg[1]);
     sw_readback_field(t, costs->fields, costs->n_fields,
                       (size_t)sw_stream_field_index(costs, n->arg[2]->name));
+    if (n->n_args > 3) {
+        sw_readback_text(t, "，先抵同一");
+        describe_by(t, costs, (size_t)sw_stream_field_index(costs, n->arg[3]->name));
+        sw_readback_text(t, "的");
+    }
     sw_readback_text(t, "）");
 }
 

@@ -79,7 +79,7 @@ static void gather(struct reading *g, const struct folding *f, struct gather *a,
     if (sw_value_undefined(doubt))
         return;
     if (g->read->is_capped && v.kind == SW_KMONEY)
-        v.i = sw_reading_take_room(g, v.i);
+        v.i = sw_reading_repay(g, c, v.i);
     switch ((int)f->fold) {
     case FOLD_SUM:
     case FOLD_AVG: add_to_sum(a, v); break;

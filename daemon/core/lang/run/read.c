@@ -212,13 +212,15 @@ struct end {
     /* The value true if this cancelling event satisfies the where() conditions inside unless(), or
      * an unknown or error value if that cannot be decided. */
     struct sw_value doubt;
+    /* For up_to(): the fen of this cost that no refund has repaid, and whether it counts today. */
+    int64_t open;
+    bool counts;
 };
 
 struct ends {
     /* The cancelling events, that is, those of the stream T in S.unless(T), oldest first. */
     struct end *at;
     size_t n, cap;
-    size_t used; /* for up_to(): how many of them are in the reading's `room` already */
 };
 
 static struct sw_cursor open_stream(struct reading *g, uint16_t stream, uint64_t need,
@@ -265,6 +267,9 @@ static struct ends collect_ends(struct reading *g, const struct ending *e)
             .latest = sw_latest_stamp(c.day, c.moment),
             .key = e->other_key < 0 ? sw_value_bool(true) : c.field[e->other_key],
             .doubt = v,
+            .open = e->amount >= 0 && v.kind == SW_KBOOL && c.field[e->amount].kind == SW_KMONEY
+                        ? c.field[e->amount].i
+                        : 0,
         };
     }
     return out;
@@ -308,33 +313,64 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
 
 /* ---- up_to() ------------------------------------------------------------------------------ */
 
-/* Applies S.up_to(T, field), by which refunds S count only as far as earlier costs T in the same
- * windows are still open. Adds to g->room the costs up to the day of the refund at the cursor. */
-static void make_room(struct reading *g, const struct limits *l, struct ends *costs,
-                      const struct sw_cursor *c)
+/* In S.up_to(T, field, key), a refund S repays earlier costs T, newest first, and counts as far as
+ * those count today. It begins with the costs that have its own key, including those that have left
+ * the windows but are at most this much older than the refund. */
+enum { REPAID_DAYS = 366 };
+
+/* Notes which costs are in the query's windows today, and when that changes. */
+static void place_costs(struct reading *g, const struct limits *l, struct ends *costs)
 {
-    const sw_day last = (sw_day)(sw_latest_stamp(c->day, c->moment) >> 16);
+    for (size_t i = 0; i < costs->n; i++) {
+        const struct span s = span_of(g, l, &(struct sw_cursor){.day = costs->at[i].day});
 
-    for (; costs->used < costs->n && costs->at[costs->used].day <= last; costs->used++) {
-        const struct end *cost = &costs->at[costs->used];
-        const struct span s = span_of(g, l, &(struct sw_cursor){.day = cost->day});
-        int64_t room;
-
-        if (s.out <= s.in || s.out <= g->frame->today)
+        if (s.out <= s.in)
             continue;
-        sw_reading_changes_on(g, s.in > g->frame->today ? s.in : s.out);
-        if (s.in <= g->frame->today && cost->doubt.kind == SW_KBOOL &&
-            cost->key.kind == SW_KMONEY && !ckd_add(&room, g->room, cost->key.i))
-            g->room = room;
+        costs->at[i].counts = s.in <= g->frame->today && g->frame->today < s.out;
+        sw_reading_changes_on(g, s.in);
+        sw_reading_changes_on(g, s.out);
     }
 }
 
-int64_t sw_reading_take_room(struct reading *g, int64_t fen)
+/* Repays from *fen the costs of the query's step `k`: with `is_own` those that have the refund's
+ * key, and otherwise all that count. Returns how much has gone to costs that count. */
+static int64_t repay(struct reading *g, uint32_t k, const struct sw_cursor *c, bool is_own,
+                     int64_t *fen)
 {
-    const int64_t room = g->room > 0 ? g->room : 0;
-    const int64_t taken = fen < room ? fen : room;
+    const struct ending *e = &g->read->ending[k];
+    const int32_t month = month_number(c->day);
+    /* A refund that is dated only by its month is stored under that month's first day. */
+    const sw_day last = c->day == month_start(month) ? month_start(month + 1) - 1 : c->day;
+    int64_t counted = 0;
 
-    return ckd_sub(&g->room, g->room, taken) ? 0 : taken;
+    if (e->amount < 0 || (is_own && (e->key < 0 || c->field[e->key].kind == SW_KUNKNOWN)))
+        return 0;
+    sw_spend(g->frame, g->ends[k].n / 16);
+    for (size_t i = g->ends[k].n; i > 0 && *fen > 0; i--) {
+        struct end *cost = &g->ends[k].at[i - 1];
+        const int64_t paid = cost->open < *fen ? cost->open : *fen;
+
+        if (paid <= 0 || cost->day > last || cost->day > g->frame->today ||
+            (!cost->counts && (!is_own || c->day - cost->day > REPAID_DAYS)) ||
+            (is_own &&
+             (cost->key.kind == SW_KUNKNOWN || !sw_value_equal(c->field[e->key], cost->key))))
+            continue;
+        cost->open -= paid;
+        *fen -= paid;
+        counted += cost->counts ? paid : 0;
+    }
+    return counted;
+}
+
+int64_t sw_reading_repay(struct reading *g, const struct sw_cursor *c, int64_t fen)
+{
+    int64_t counted = 0;
+
+    for (uint32_t k = 0; k < g->read->n_endings; k++)
+        counted += repay(g, k, c, true, &fen);
+    for (uint32_t k = 0; k < g->read->n_endings; k++)
+        counted += repay(g, k, c, false, &fen);
+    return counted;
 }
 
 /* ---- the pass over the events ------------------------------------------------------------- */
@@ -362,8 +398,7 @@ struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
 
 /* Processes one event of a query: adds it to the aggregate if it passes the time windows and
  * conditions today, and records the next day on which it starts or stops passing them. */
-static void take(struct reading *g, const struct limits *l, struct ends *ends,
-                 const struct sw_cursor *c)
+static void take(struct reading *g, const struct limits *l, const struct sw_cursor *c)
 {
     const struct read *r = g->read;
     struct span s = span_of(g, l, c);
@@ -377,10 +412,8 @@ static void take(struct reading *g, const struct limits *l, struct ends *ends,
         return;
     g->frame->event_source = r->source;
     for (uint32_t i = 0; i < r->n_endings; i++) {
-        if (r->ending[i].is_cap)
-            make_room(g, l, &ends[i], c);
-        else
-            apply_ends(g, &r->ending[i], &ends[i], c, &s, &doubt);
+        if (r->ending[i].amount < 0)
+            apply_ends(g, &r->ending[i], &g->ends[i], c, &s, &doubt);
     }
     if (s.out <= s.in || s.out <= g->frame->today)
         return;
@@ -442,6 +475,7 @@ static struct sw_value read_stream(struct reading *g)
     struct limits l = {.months = 0};
     struct sw_value fault = sw_value_bool(true);
     struct sw_value fields[SW_STREAM_FIELDS_MAX];
+    struct ends ends[ENDINGS_MAX];
     struct sw_cursor c;
 
     if (!resolve_all(g, r, &l, &fault))
@@ -454,15 +488,19 @@ static struct sw_value read_stream(struct reading *g)
     /* Load the cancelling events of each unless() only if the queried stream has any events;
      * usually it has none. */
     if (next_event(g, &c)) {
-        struct ends ends[ENDINGS_MAX] = {{0}};
         bool is_plain = is_plain_sum(r);
 
-        for (uint32_t i = 0; i < r->n_endings; i++)
+        for (uint32_t i = 0; i < r->n_endings; i++) {
             ends[i] = collect_ends(g, &r->ending[i]);
+            if (r->ending[i].amount >= 0)
+                place_costs(g, &l, &ends[i]);
+        }
+        g->ends = ends;
         do {
             if (!is_plain || !add_money(g, l.to[0], &c))
-                take(g, &l, ends, &c);
+                take(g, &l, &c);
         } while (next_event(g, &c));
+        g->ends = NULL;
     }
     if (g->frame->budget == 0)
         return sw_value_error(sw_too_long);

@@ -79,6 +79,7 @@ struct gather {
 };
 
 struct group;
+struct ends;
 
 /* The state of one stream read (a query over events) while it is being evaluated. */
 struct reading {
@@ -94,8 +95,7 @@ struct reading {
     sw_day month_first, month_next, month_out;
     /* The accumulator for all selected events, used if the query does not group them. */
     struct gather all;
-    /* With up_to(): how much of the other streams' amounts so far the sum has not yet taken. */
-    int64_t room;
+    struct ends *ends;   /* the other stream's events for each unless() and up_to() */
     struct group *group; /* The groups of events, if the query uses by_month(). */
     size_t n_groups;
 };
@@ -107,8 +107,9 @@ void sw_reading_changes_on(struct reading *g, int64_t day);
  * if the aggregate has no argument. */
 struct sw_value sw_reading_value(struct reading *g, const struct folding *f,
                                  const struct sw_cursor *c);
-/* Returns as much of a refund as g->room has, and takes it from there. */
-int64_t sw_reading_take_room(struct reading *g, int64_t fen);
+/* Sets the refund at the cursor against the open costs of up_to(), and returns how much of `fen`
+ * has gone to costs that count today. */
+int64_t sw_reading_repay(struct reading *g, const struct sw_cursor *c, int64_t fen);
 
 /* Prepares the query `g` for adding events to its aggregate, such as a sum or a count. `months` is
  * the number of months if the query groups its events with by_month(), and otherwise 0. */
