@@ -404,6 +404,8 @@ static struct sw_str why_not(struct sw_engine *e, uint32_t index, const struct s
         return sw_denial_refusal(e, c, a->by);
     if (e->rules->workflow->state[c->state].end && sw_open_case(e, c->subject) != SW_NONE)
         return name_newer_case(e, c);
+    if (m->next == WORKFLOW_REFUSED && event == ON_MEASURE && c->state == e->rules->workflow->start)
+        return SW_STR("还没有入户结果。已经帮了的，请答“已帮”并写上措施");
     if (m->next == WORKFLOW_REFUSED || (c->kind == CASE_ROUTINE && c->closed != SW_DAY_NEVER))
         return not_in_this_state(e, c);
     if (!is_admitted(e, c, m, a->by, roles))

@@ -107,7 +107,7 @@ bool sw_case_note_owed_help(struct sw_engine *e, uint32_t index)
 
 /* ---- the ids of recorded measures ---------------------------------------------------------- */
 
-enum route { BY_FORM, BY_TEXT, BY_BOTH };
+enum route { BY_FORM, BY_TEXT, BY_BOTH, NO_ROUTE };
 
 /* Returns the id of the measure that was recorded when the case had this many steps. */
 static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, uint32_t steps,
@@ -118,28 +118,36 @@ static struct sw_str measure_id(struct sw_engine *e, const struct sw_case *c, ui
     return sw_arena_printf(&e->arena, "%u/%u%s", c->number, steps, ending[route]);
 }
 
-/* Returns the id of a recorded measure if it came by this route on this case, or an empty text. */
-static struct sw_str id_if_by(struct sw_engine *e, const struct sw_case *c,
-                              const struct sw_records *r, enum route route)
+static enum route route_of_act(const struct sw_act *a)
 {
-    for (uint32_t steps = c->steps; steps > 0; steps--) {
-        const struct sw_str id = measure_id(e, c, steps, route);
-
-        if (sw_own_event_key(e, r->stream, id) == r->marks.key)
-            return id;
-    }
-    return SW_STR("");
+    return a->is_texted ? BY_TEXT : BY_FORM;
 }
 
-/* Removes a recorded measure if it came by this route on this case. Returns whether it did. */
-static bool retract_if_by(struct sw_engine *e, const struct sw_case *c, const struct sw_records *r,
-                          enum route route)
-{
-    const struct sw_str id = id_if_by(e, c, r, route);
+struct origin {
+    enum route route; /* NO_ROUTE if the measure was not reported on this case */
+    struct sw_str id;
+};
 
-    if (id.n > 0)
-        sw_retract_event(e, c->subject, r->stream, id);
-    return id.n > 0;
+static struct origin origin_of(struct sw_engine *e, const struct sw_case *c,
+                               const struct sw_records *r)
+{
+    for (uint32_t steps = c->steps; steps > 0; steps--) {
+        for (enum route route = BY_FORM; route < NO_ROUTE; route++) {
+            const struct sw_str id = measure_id(e, c, steps, route);
+
+            if (sw_own_event_key(e, r->stream, id) == r->marks.key)
+                return (struct origin){route, id};
+        }
+    }
+    return (struct origin){.route = NO_ROUTE};
+}
+
+/* Removes a recorded measure, and returns the route of the action's record that replaces it. */
+static enum route replace(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
+                          const struct sw_records *r, struct origin origin)
+{
+    sw_retract_event(e, c->subject, r->stream, origin.id);
+    return origin.route == route_of_act(a) ? origin.route : BY_BOTH;
 }
 
 /* ---- corrections and refusals -------------------------------------------------------------- */
@@ -191,22 +199,29 @@ static int64_t recorded_amount(const struct sw_records *r)
     return amount.kind == SW_KMONEY ? amount.i : 0;
 }
 
-/* Returns the question for a text that gives only a measure and an amount, if a report with an
- * amount is recent enough to be corrected. It may be a repeat, a correction or a further payment.
- * The text that follows a form with the same amount needs no question: absorb_twin() joins them. */
+/* Checks whether the action is a text that has no words beside its measure and amount. */
+static bool is_bare_text(const struct sw_act *a)
+{
+    return a->is_texted && a->note.n == 0 && a->reason.n == 0;
+}
+
+/* Returns the question for a bare text with an amount, if a report with an amount is recent enough
+ * to be corrected. It may be a repeat, a correction or a further payment. The text that follows a
+ * form with the same amount needs no question: absorb_twin() joins them. */
 static struct sw_str repeat_question(struct sw_engine *e, const struct sw_case *c,
                                      const struct sw_act *a)
 {
     struct sw_records old;
+    enum route route;
     int64_t fen;
     char yuan[SW_FEN_SIZE];
 
-    if (!a->is_texted || a->amount == 0 || a->note.n > 0 || a->reason.n > 0 ||
-        !find_latest(e, c, a, &old) || e->today - old.day > CORRECTION_DAYS)
+    if (!is_bare_text(a) || a->amount == 0 || !find_latest(e, c, a, &old) ||
+        e->today - old.day > CORRECTION_DAYS)
         return SW_STR("");
     fen = recorded_amount(&old);
-    if (fen == 0 || (id_if_by(e, c, &old, BY_TEXT).n == 0 && id_if_by(e, c, &old, BY_BOTH).n == 0 &&
-                     (fen == a->amount || id_if_by(e, c, &old, BY_FORM).n == 0)))
+    route = origin_of(e, c, &old).route;
+    if (fen == 0 || route == NO_ROUTE || (route == BY_FORM && fen == a->amount))
         return SW_STR("");
     return sw_arena_printf(&e->arena, "已记过%s元。改金额加“更正”，另一笔加“另一笔”",
                            sw_fen_format(fen, yuan));
@@ -268,9 +283,21 @@ static sw_time twin_since(const struct sw_engine *e, const struct sw_act *a)
     return (e->ctx.author.made_at != 0 ? e->ctx.author.made_at : e->now) - FORM_TIME_ERROR;
 }
 
-/* Removes the record of the same measure that came by the other route, and adds its details to *a.
- * Returns false if there is no such record. */
-static bool absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+/* Checks whether a recent record of the action's measure, with the amount `fen`, is the same help.
+ * It is if it came only by the other route, or if a bare text adds an amount or has none. */
+static bool is_twin(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
+                    int64_t fen, enum route route)
+{
+    const bool lacks_amount = a->amount == 0 || fen == 0;
+
+    if (route == (a->is_texted ? BY_FORM : BY_TEXT))
+        return lacks_amount || a->amount == fen;
+    return route != NO_ROUTE && lacks_amount && is_bare_text(a) && sw_case_is_helping(e, c);
+}
+
+/* Removes the record of the help that the action reports again, and adds its details to *a. Returns
+ * the route of the joint record, or NO_ROUTE if there is no such record. */
+static enum route absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
 {
     const struct sw_workflow_measure *m = listed(e, a);
     const sw_time since = twin_since(e, a);
@@ -279,47 +306,52 @@ static bool absorb_twin(struct sw_engine *e, const struct sw_case *c, struct sw_
         day, (uint16_t)((since - sw_zone_midnight(e->rules->schema->zone, day)) / (2 * SW_SECOND)));
 
     if (m == NULL || sw_is_area(c->subject))
-        return false;
+        return NO_ROUTE;
     for (struct sw_records r = sw_records_of(e, c->subject, e->rules->measure, day);
          sw_records_next(&r);) {
         const int64_t fen = recorded_amount(&r);
         const struct sw_value delivered = sw_record_value(r.stream, r.value, "delivered", SW_KDATE);
+        struct origin origin;
 
-        if (r.marks.at < first || !sw_str_eq(sw_record_text(r.stream, r.value, "kind"), m->name) ||
-            (a->amount != 0 && fen != 0 && a->amount != fen) ||
-            !retract_if_by(e, c, &r, a->is_texted ? BY_FORM : BY_TEXT))
+        if (r.marks.at < first || !sw_str_eq(sw_record_text(r.stream, r.value, "kind"), m->name))
+            continue;
+        origin = origin_of(e, c, &r);
+        if (!is_twin(e, c, a, fen, origin.route))
             continue;
         if (fen != 0)
             a->amount = fen;
         if (a->delivered == 0 && delivered.kind == SW_KDATE)
             a->delivered = (sw_day)delivered.i;
-        return true;
+        return replace(e, c, a, &r, origin);
     }
-    return false;
+    return NO_ROUTE;
 }
 
-/* Removes the record that the action corrects, and keeps its day of delivery in *a. Returns false
- * if there is none that was reported on this case. */
-static bool absorb_corrected(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+/* Works like absorb_twin() for the record that the action corrects, and keeps its day of delivery.
+ */
+static enum route absorb_corrected(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
 {
     struct sw_records old;
     struct sw_value delivered;
+    struct origin origin;
 
     if (!is_correction(e, a) || !find_latest(e, c, a, &old))
-        return false;
+        return NO_ROUTE;
+    origin = origin_of(e, c, &old);
+    if (origin.route == NO_ROUTE)
+        return NO_ROUTE;
     delivered = sw_record_value(old.stream, old.value, "delivered", SW_KDATE);
-    if (!retract_if_by(e, c, &old, BY_FORM) && !retract_if_by(e, c, &old, BY_TEXT) &&
-        !retract_if_by(e, c, &old, BY_BOTH))
-        return false;
     if (a->delivered == 0)
         a->delivered = delivered.kind == SW_KDATE ? (sw_day)delivered.i : old.day;
-    return true;
+    return replace(e, c, a, &old, origin);
 }
 
 /* Removes the earlier record of the measure that the action corrects or reports again. */
-static bool absorb_earlier(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
+static enum route absorb_earlier(struct sw_engine *e, const struct sw_case *c, struct sw_act *a)
 {
-    return absorb_corrected(e, c, a) || absorb_twin(e, c, a);
+    const enum route route = absorb_corrected(e, c, a);
+
+    return route != NO_ROUTE ? route : absorb_twin(e, c, a);
 }
 
 static void record(struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
@@ -336,13 +368,13 @@ void sw_measure_log(struct sw_engine *e, uint32_t index, const struct sw_act *a)
     const struct sw_workflow_measure *m = listed(e, a);
     const struct sw_case *c = sw_case_at(e, index);
     struct sw_act whole = *a;
-    const bool has_twin = absorb_earlier(e, c, &whole);
+    const enum route joint = absorb_earlier(e, c, &whole);
 
     if (m == NULL)
         sw_step(e, index, STEP_MEASURE_UNLISTED, "“%.*s”不在措施目录里", SW_STR_ARG(a->measure));
     else if (!sw_measure_fits(e, c->subject, m))
         sw_step(e, index, STEP_MEASURE_MISMATCH, "“%.*s”和预警的原因不对应", SW_STR_ARG(m->label));
-    record(e, c, &whole, has_twin ? BY_BOTH : a->is_texted ? BY_TEXT : BY_FORM);
+    record(e, c, &whole, joint != NO_ROUTE ? joint : route_of_act(a));
 }
 
 bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_act *a)
@@ -351,12 +383,13 @@ bool sw_measure_complete(struct sw_engine *e, uint32_t index, const struct sw_ac
     /* With its reason, a measure may settle the help that its twin has left owed. */
     const bool may_move_case = sw_measure_has_reason(a) && !sw_case_is_helping(e, c);
     struct sw_act whole = *a;
+    const enum route joint = may_move_case ? NO_ROUTE : absorb_earlier(e, c, &whole);
 
-    if (may_move_case || !absorb_earlier(e, c, &whole))
+    if (joint == NO_ROUTE)
         return false;
     sw_step_by(e, index, STEP_MEASURE_DETAILS, sw_cadre_id(e, a->by),
                sw_measure_text(e, c, &whole));
-    record(e, c, &whole, BY_BOTH);
+    record(e, c, &whole, joint);
     sw_case_changed(e, index);
     return true;
 }
