@@ -40,7 +40,7 @@ static void note_case(void *number, const struct sw_queue_row *r)
 static struct sw_str subject_of_message(struct sw_call *call, struct sw_str id)
 {
     struct sw_query *q = sw_call_database(call);
-    int64_t number;
+    int64_t number = 0;
     struct sw_err err;
 
     return q != NULL && sw_query_message(q, id, note_case, &number, &err) == SW_OK
