@@ -195,6 +195,10 @@ static struct entry entry_of(struct timeline *t, const struct sw_step_row *step,
         e.what = SW_STR("经核查信息有误");
     if (button.n > 0)
         e.what = button;
+    if (sw_step_heading(kind, step->text) != kind)
+        e.what = sw_str(sw_str_is(sw_step_alert_denial(kind, step->text), "wrong_record")
+                            ? "经核查信息有误"
+                            : kinds[STEP_NOT_TRUE].what);
     if ((kind == STEP_AGREED || kind == STEP_DISAGREED) && t->state_label.n > 0)
         e.what = sw_arena_printf(&t->call->arena, "%.*s：%.*s", SW_STR_ARG(t->state_label),
                                  SW_STR_ARG(e.what));

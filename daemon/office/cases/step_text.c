@@ -6,6 +6,7 @@
 #include "base/os/clock.h"
 #include "base/text/i18n.h"
 #include "base/text/scan.h"
+#include "core/engine/cases/step_texts.h"
 #include "core/engine/state/accounts.h"
 #include "core/rules/workflow/steps.h"
 #include "office/cases/cases_internal.h"
@@ -22,7 +23,7 @@ static struct sw_str word_of(const struct sw_json *data, const char *label, cons
 
 static struct sw_str kind_of(const struct sw_step_row *step)
 {
-    const enum sw_step kind = sw_step_by_name(step->kind);
+    const enum sw_step kind = sw_step_heading(sw_step_by_name(step->kind), step->text);
 
     if (kind == SW_STEP_KINDS)
         return step->kind;

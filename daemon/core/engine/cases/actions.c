@@ -500,7 +500,8 @@ static void note(struct sw_engine *e, uint32_t index, const struct sw_act *a,
                                      : sw_verdict_of(a->event);
 
     if (a->event == ON_NOT_TRUE)
-        sw_step_denial(e, index, a->reason_digit, sw_intern_text(ids, a->by), words_of(e, a));
+        sw_step_denial(e, index, STEP_NOT_TRUE, a->reason_digit, sw_intern_text(ids, a->by),
+                       words_of(e, a));
     else
         sw_step_by(e, index, (enum sw_step)a->event, sw_intern_text(ids, a->by),
                    logs_measure(e, c, event) ? sw_measure_text(e, c, a) : words_of(e, a));
@@ -613,7 +614,7 @@ static void ask_to_confirm(struct sw_engine *e, uint32_t index, const struct sw_
 
     if (!a->is_visit_recorded)
         sw_case_record_visit(e, sw_case_at(e, index), a->by);
-    sw_step_denial(e, index, a->reason_digit, sw_cadre_id(e, a->by), words_of(e, a));
+    sw_step_denial(e, index, STEP_NOT_TRUE, a->reason_digit, sw_cadre_id(e, a->by), words_of(e, a));
     sw_case_edit(e, index)->proposer = a->by;
     sw_case_edit(e, index)->reason = a->reason_digit;
     sw_case_enter(e, index, ON_NOT_TRUE, e->rules->workflow->confirming, a->by);
@@ -637,8 +638,8 @@ static void deny_new_alert(struct sw_engine *e, uint32_t index, const struct sw_
     if (sw_case_is_unanswered(e, c))
         sw_retract_reports(e, c->subject,
                            e->rules->workflow->state[c->state].procedure != PROCEDURE_EXIT);
-    sw_step_by(e, index, (enum sw_step)ON_ACKNOWLEDGED, sw_cadre_id(e, a->by),
-               sw_arena_printf(&e->arena, SW_DENIED_PREFIX "%.*s", SW_STR_ARG(words)));
+    sw_step_denial(e, index, STEP_ACKNOWLEDGED, a->reason_digit, sw_cadre_id(e, a->by),
+                   sw_arena_printf(&e->arena, SW_DENIED_PREFIX "%.*s", SW_STR_ARG(words)));
     sw_step_attach(
         e, "finding",
         sw_str(sw_means_wrong_record(e, a->reason_digit) ? "\"wrong_record\"" : "\"not_true\""));

@@ -459,10 +459,10 @@ void sw_step_by(struct sw_engine *e, uint32_t index, enum sw_step kind, struct s
     add_step(e, index, kind, sw_step_kinds[kind].chinese, actor, text);
 }
 
-void sw_step_denial(struct sw_engine *e, uint32_t index, uint8_t reason, struct sw_str actor,
-                    struct sw_str text)
+void sw_step_denial(struct sw_engine *e, uint32_t index, enum sw_step kind, uint8_t reason,
+                    struct sw_str actor, struct sw_str text)
 {
-    add_step(e, index, STEP_NOT_TRUE, sw_denial_label(e, reason), actor, text);
+    add_step(e, index, kind, sw_denial_label(e, reason), actor, text);
 }
 
 void sw_step(struct sw_engine *e, uint32_t index, enum sw_step kind, const char *format, ...)

@@ -13,10 +13,12 @@
 #define SW_MERGED_PREFIX "并户"
 /* The start of the text of a step that denies only a new alert of a case. */
 #define SW_DENIED_PREFIX "新的预警无风险："
+/* The same, while that denial waits for a second person. */
+#define SW_UNCONFIRMED_PREFIX "新的预警无风险，待另一个人复核："
 
-/* Appends a STEP_NOT_TRUE like sw_step_by(). The audit names it by the digit of its reason. */
-void sw_step_denial(struct sw_engine *e, uint32_t index, uint8_t reason, struct sw_str actor,
-                    struct sw_str text);
+/* Appends a denial like sw_step_by(). The audit names it by the digit of its reason. */
+void sw_step_denial(struct sw_engine *e, uint32_t index, enum sw_step kind, uint8_t reason,
+                    struct sw_str actor, struct sw_str text);
 
 /* Checks whether a stored step asks one informant. Others of its kind state the votes' result. */
 static inline bool sw_step_asks_informant(enum sw_step kind, struct sw_str text)
@@ -37,6 +39,16 @@ static inline struct sw_str sw_step_alert_denial(enum sw_step kind, struct sw_st
     if (kind != STEP_ACKNOWLEDGED || !sw_str_starts(text, SW_STR(SW_DENIED_PREFIX)))
         return SW_STR("");
     return sw_str(sw_str_ends(text, SW_STR("（信息有误）")) ? "wrong_record" : "not_true");
+}
+
+/* Returns the kind whose name heads a stored step. The denial of a new alert reads like any other.
+ */
+static inline enum sw_step sw_step_heading(enum sw_step kind, struct sw_str text)
+{
+    const bool denies = sw_str_starts(text, SW_STR(SW_DENIED_PREFIX)) ||
+                        sw_str_starts(text, SW_STR(SW_UNCONFIRMED_PREFIX));
+
+    return kind == STEP_ACKNOWLEDGED && denies ? STEP_NOT_TRUE : kind;
 }
 
 /* Checks whether the STEP_NOT_SENT that directly follows a rise or a new cause says that people

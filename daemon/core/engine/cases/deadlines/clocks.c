@@ -433,17 +433,27 @@ static void remind_visitor(struct sw_engine *e, uint32_t index)
         sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, visitor);
 }
 
-static void remind(struct sw_engine *e, uint32_t index, int32_t percent)
+/* Returns the person who has to check the denial of a new red alert, or SW_NONE. */
+static uint32_t second_person(const struct sw_engine *e, const struct sw_case *c)
 {
-    uint32_t who = e->cases->at[index].acting;
+    return c->denied_by == SW_NONE ? SW_NONE : sw_nearest_other(e, c, OF_TOWNSHIP, c->denied_by);
+}
+
+static void remind(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, int32_t percent)
+{
+    const uint32_t second = kind == DUTY_STEP ? SW_NONE : second_person(e, sw_case_at(e, index));
+    uint32_t who = second != SW_NONE ? second : e->cases->at[index].acting;
     bool has_owner = who != SW_NONE;
 
     if (has_owner)
         sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, who);
-    if (sw_case_has_new_alert(e, sw_case_at(e, index)))
+    if (second == SW_NONE && sw_case_has_new_alert(e, sw_case_at(e, index)))
         remind_visitor(e, index);
     sw_step(e, index, has_owner ? STEP_REMINDED : STEP_NOBODY_TO_REMIND, "时限已过%d%%，%s",
-            percent, has_owner ? "提醒责任人" : "没有责任人可提醒");
+            percent,
+            second != SW_NONE ? "提醒复核的人"
+            : has_owner       ? "提醒责任人"
+                              : "没有责任人可提醒");
 }
 
 static bool has_other_team(const struct sw_engine *e, const struct sw_case *c, uint32_t area)
@@ -523,14 +533,14 @@ static void run_stage(struct sw_engine *e, uint32_t index, enum sw_duty_kind kin
         if (sw_stage_next(s, percent - 1) != percent)
             continue;
         if (s->does == STAGE_REMINDS)
-            remind(e, index, percent);
+            remind(e, index, kind, percent);
         else
             has_escalated |= escalate(e, index, s);
         has_reminded |= s->does == STAGE_REMINDS;
     }
     if (!has_reminded && (!has_escalated || percent > next) &&
         e->cases->at[index].acting != SW_NONE)
-        remind(e, index, percent);
+        remind(e, index, kind, percent);
     d->stages_done = percent;
 }
 

@@ -134,9 +134,8 @@ bool sw_denial_await_second(struct sw_engine *e, uint32_t index, uint32_t by, st
     if (c->denied_by != SW_NONE || !sw_case_has_new_alert(e, c) || !is_red(e, c, ON_NOT_TRUE))
         return false;
     sw_case_edit(e, index)->denied_by = by;
-    sw_step_by(
-        e, index, STEP_ACKNOWLEDGED, sw_cadre_id(e, by),
-        sw_arena_printf(&e->arena, "新的预警无风险，待另一个人复核：%.*s", SW_STR_ARG(words)));
+    sw_step_denial(e, index, STEP_ACKNOWLEDGED, c->reason, sw_cadre_id(e, by),
+                   sw_arena_printf(&e->arena, SW_UNCONFIRMED_PREFIX "%.*s", SW_STR_ARG(words)));
     return true;
 }
 
@@ -189,7 +188,7 @@ void sw_witness_request(struct sw_engine *e, uint32_t index, const struct sw_act
                         const struct sw_case *before)
 {
     const struct sw_case *c = sw_case_at(e, index);
-    const bool is_seconded = a->event == ON_NOT_TRUE && before->denied_by != SW_NONE;
+    const bool is_seconded = before->denied_by != SW_NONE; /* nobody checks a second person */
     const bool ends_alert =
         sw_case_has_new_alert(e, before) && !sw_case_has_new_alert(e, c) && !is_seconded;
     const bool denies_red = c->denied_by != SW_NONE && before->denied_by == SW_NONE;

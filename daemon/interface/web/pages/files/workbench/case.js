@@ -164,10 +164,20 @@ function procedureOf(c) {
   return c.level.name === 'none' ? '一户一策' : '预警';
 }
 
+/**
+ * Checks whether the next step is the handler's. The denial of a new alert leaves the case with its
+ * handler, but waits for a second person.
+ * @param {CaseDetails} c
+ */
+const awaitsHandler = c =>
+  handlerOf(c) &&
+  (c.has_notified || !c.delay) &&
+  !(c.has_unvisited_alert && c.request.name.includes('confirm'));
+
 /** @param {{c: CaseDetails}} props */
 const NextStep = ({ c }) => html`
   <div class="request unprinted">
-    ${!c.closed_on && html`<b>${isSupervising(c) && handlerOf(c) && (c.has_notified || !c.delay) ? `等${handlerOf(c)}办理：` : '下一步：'}</b>`}${c.instruction || c.request.label}
+    ${!c.closed_on && html`<b>${isSupervising(c) && awaitsHandler(c) ? `等${handlerOf(c)}办理：` : '下一步：'}</b>`}${c.instruction || c.request.label}
     ${
       c.is_held &&
       html`
