@@ -71,6 +71,39 @@ static struct sw_str label_of(struct why *y, struct sw_str account)
     return name.n > 0 ? name : sw_account_label(NULL, account, &y->call->arena);
 }
 
+static void find_changes(struct why *y, struct sw_str household)
+{
+    struct sw_str subject = sw_call_subject(y->call, "household", household);
+    struct sw_json *list;
+    struct sw_err err;
+
+    sw_call_daemon(y->call, "audit list",
+                   SW_OBJECT(y->call, {"kind", SW_STR(SW_AUDIT_CHANGED)}, {"subject", subject},
+                             {"limit", SW_STR("100")}),
+                   &list, &err);
+    y->changes = sw_json_first(list, "items");
+}
+
+/* Returns the name of the author of a step or change. Unless the daemon gives it, this process has
+ * to load the engine. */
+static struct sw_str author_of(struct why *y, struct sw_str account)
+{
+    if (y->changes == NULL)
+        find_changes(y, y->paper.household);
+    sw_str_drop_front(&account, "account/");
+    return sw_json_find(y->changes, "by", account) != NULL
+               ? label_of(y, account)
+               : sw_account_label(sw_call_engine(y->call), account, &y->call->arena);
+}
+
+/* Checks whether a cadre has taken a step that lacks their name. Only a step that changes the case
+ * stores it. */
+static bool lacks_name(const struct sw_step_row *s, struct sw_arena *arena)
+{
+    return sw_str_eq(sw_account_label(NULL, s->actor, arena), s->actor) &&
+           !sw_str_has(s->data, "\"actor_name\":");
+}
+
 static void put_event(struct why *y, struct sw_str body)
 {
     struct sw_arena arena = {0};
@@ -183,6 +216,8 @@ static void on_step(void *ctx, const struct sw_step_row *stored)
         step.text = without_others(y, step.text);
     SW_PUT_OBJECT(y->out, DECISION);
     step.text = sw_step_shown_text(y->call, s);
+    if (lacks_name(s, &arena))
+        step.actor = y->is_paper_file ? author_of(y, step.actor) : label_of(y, step.actor);
     if (!y->is_paper_file)
         put_cause(y, step.seq);
     if ((y->is_paper_file || !is_same_score(y, s, &arena)) &&
@@ -282,19 +317,6 @@ static void put_cases(struct why *y)
 
 /* ---- who has changed the household --------------------------------------------------- */
 
-static void find_changes(struct why *y, struct sw_str household)
-{
-    struct sw_str subject = sw_call_subject(y->call, "household", household);
-    struct sw_json *list;
-    struct sw_err err;
-
-    sw_call_daemon(y->call, "audit list",
-                   SW_OBJECT(y->call, {"kind", SW_STR(SW_AUDIT_CHANGED)}, {"subject", subject},
-                             {"limit", SW_STR("100")}),
-                   &list, &err);
-    y->changes = sw_json_first(list, "items");
-}
-
 /* Writes the old and new values of an item of `audit list`, each field on a line. An English page
  * gives the field's name in schema.yaml. */
 static void put_values(struct why *y, const struct sw_json *record)
@@ -332,18 +354,6 @@ static void put_changes(struct why *y)
         put_values(y, r);
         title = "";
     }
-}
-
-/* Returns the name of a change's author. Unless the daemon gives it, this process has to load the
- * engine. */
-static struct sw_str author_of(struct why *y, struct sw_str account)
-{
-    if (y->changes == NULL)
-        find_changes(y, y->paper.household);
-    sw_str_drop_front(&account, "account/");
-    return sw_json_find(y->changes, "by", account) != NULL
-               ? label_of(y, account)
-               : sw_account_label(sw_call_engine(y->call), account, &y->call->arena);
 }
 
 /* Ends the paper file with the changes that the case's timeline has too. */

@@ -23,9 +23,11 @@ static bool was_ordered_after(const struct sw_engine *e, uint32_t household, sw_
 
 struct sw_str sw_visit_route_of(const struct sw_engine *e, uint32_t household, sw_time made_at)
 {
+    const uint32_t open = sw_open_case(e, household);
     enum sw_visit_route route = BY_OTHER;
 
-    if (sw_awaits_alert_visit(e, household) &&
+    /* A second person, or one who rules on a dispute, also goes because of the alert. */
+    if (open != SW_NONE && sw_case_is_unanswered(e, sw_case_at(e, open)) &&
         (made_at == 0 || !was_ordered_after(e, household, made_at)))
         route = BY_ALERT;
     else if (sw_suggested_purpose(e, household) != PURPOSE_NONE)

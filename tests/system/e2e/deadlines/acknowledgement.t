@@ -35,6 +35,7 @@ in_workbench C4 101
 is "$(state 101)" 吴专干 "the county's officer opens an emergency in the workbench"
 in_workbench C4 100
 is "$(state 100)" 赵队长 "the first to acknowledge is kept"
+like "$(shouwang why --case 100)" "已确认知道（赵队长）" "and is named in the case's file"
 
 event bill medical.bill household/H100422 '{"person":"P2","kind":"inpatient","self_paid":900000}' |
     shouwang event publish - 2>>"$work/publish.log"
