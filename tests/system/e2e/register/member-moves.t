@@ -37,9 +37,9 @@ becomes "MA:3/30000 MB:2/20000 MC:5/30000" "its retraction restores both sizes" 
 
 residents 分户.csv MD:D1 MD:C3
 load 分户.csv
-is "$(sizes)" "MA:3/30000 MB:2/20000 MC:4/30000 MD:2/20000" "a family without a row loses the one who left, and keeps those who are not listed"
+is "$(sizes)" "MA:3/30000 MB:2/20000 MC:4/24000 MD:2/20000" "a family without a row loses the one who left, and keeps those who are not listed"
 
 residents 旧表.csv MA:A1 MA:C3
 load 旧表.csv --as-of "$(county_date -d '20 days ago' +%F)"
-like "$(sizes)" "MC:4/30000 MD:2/20000" "an older table moves nobody"
+like "$(sizes)" "MC:4/24000 MD:2/20000" "an older table moves nobody"
 done_testing

@@ -182,7 +182,7 @@ static bool add_row(struct sw_table_plan *plan, const struct row *row, struct sw
         return refuse_duplicate(plan, row, plan->refused_line, err);
     }
     first = first_like(plan, row, content);
-    if (first == NULL && row->entity == SW_EPERSON && !plan->is_other_part)
+    if (first == NULL && row->entity == SW_EPERSON)
         sw_plan_note_move(plan, row->view, &row->env, row->id);
     mark_seen(plan, row, first == NULL);
     plan->rows[row->entity] += first == NULL;

@@ -81,6 +81,7 @@ struct sw_table_plan {
     SW_ROWS(struct sw_str) closings; /* the events that follow the ends of those */
 
     SW_ROWS(struct sw_plan_size) size; /* indexed like the registry's households */
+    sw_time moved_at; /* the latest row of an earlier part that has moved a person */
 
     SW_ROWS(struct sw_plan_list) lists;
     struct sw_intern entries; /* the identities of their rows */

@@ -119,6 +119,11 @@ void sw_plan_note_move(struct sw_table_plan *plan, struct sw_engine *view,
     const struct sw_person *p = person == SW_NONE ? NULL : &r->person[person];
     struct sw_plan_size *size;
 
+    if (plan->is_other_part) {
+        if (p != NULL && p->joined == sw_local_day(view, env->time) && env->time > plan->moved_at)
+            plan->moved_at = env->time;
+        return;
+    }
     /* The form that moves a person by hand corrects both sizes itself. */
     if (p == NULL || to.n == 0 || !sw_person_is_member(p) || p->listed_in != p->household ||
         sw_registry_household(r, to) == p->household || sw_local_day(view, env->time) < p->since)
@@ -128,65 +133,93 @@ void sw_plan_note_move(struct sw_table_plan *plan, struct sw_engine *view,
     size->time = env->time > size->time ? env->time : size->time;
 }
 
-/* Returns the household's known size without the members who move out, or 0 if none do or the
- * files give the size themselves. */
-static uint32_t size_without_leavers(struct sw_engine *view, const struct sw_plan_size *size,
-                                     uint32_t household)
+/* Returns the household's known size if members move out and the files do not give the new size
+ * themselves, and otherwise 0. */
+static uint32_t size_before_moves(const struct sw_plan_size *size, const struct sw_facts *all)
 {
-    struct sw_value known;
-    struct sw_facts all;
+    const struct sw_value known = sw_fact_named(all, "members_n").value;
 
-    if (size->leavers == 0 || size->is_stated)
-        return 0;
-    sw_facts_of_household(view, household, &all);
-    known = sw_fact_named(&all, "members_n").value;
-    return known.kind == SW_KINT && known.i > size->leavers ? (uint32_t)known.i - size->leavers : 0;
+    return size->leavers > 0 && !size->is_stated && known.kind == SW_KINT && known.i > size->leavers
+               ? (uint32_t)known.i
+               : 0;
 }
 
-/* Returns the row for a household whose size no file has counted. An imported event lists its
- * household again, so it has to repeat the end of one that the lists have dropped. */
-static struct sw_str bare_row(struct sw_table_plan *plan, const struct sw_registry *r,
-                              uint32_t household)
+/* Returns a row of one person for a household that has none in the files. It keeps the income per
+ * head. An imported event lists its household again, so it repeats the end of a dropped one. */
+static struct sw_str bare_row(struct sw_table_plan *plan, struct sw_engine *view,
+                              uint32_t household, const struct sw_facts *all)
 {
+    const struct sw_value income = sw_fact_named(all, "income_12m").value;
     const uint8_t mark = *SW_ELEMENT(plan->household_mark, household);
     const uint32_t n_gone = plan->gone_households.n;
-    const bool is_dropped =
-        (n_gone > 0 && plan->gone_households.at[n_gone - 1] == household) ||
-        ((mark & MARK_SEEN) == 0 && r->household[household].standing.listed == SW_UNLISTED);
+    const bool is_dropped = (n_gone > 0 && plan->gone_households.at[n_gone - 1] == household) ||
+                            ((mark & MARK_SEEN) == 0 &&
+                             view->registry.household[household].standing.listed == SW_UNLISTED);
+    char yuan[SW_FEN_SIZE];
+    struct sw_str per_head = SW_STR("");
 
-    return sw_str(is_dropped ? "{\"data\":{\"members_n\":1,\"ended\":true}}"
-                             : "{\"data\":{\"members_n\":1}}");
+    if (income.kind == SW_KMONEY)
+        per_head =
+            sw_arena_printf(&view->arena, ",\"income_12m\":%s",
+                            sw_fen_format(income.i / sw_income_heads(view, household, all), yuan));
+    return sw_arena_printf(&view->arena,
+                           "{\"" SW_INFERRED "\":\"income_12m\",\"data\":{\"members_n\":1%.*s%s}}",
+                           SW_STR_ARG(per_head), is_dropped ? ",\"ended\":true" : "");
+}
+
+/* Returns the row for a household's closing event, or NULL if it needs none. Sets *is_exact if the
+ * size in it may be lower than the known one. */
+static struct sw_json *closing_row(struct sw_table_plan *plan, struct sw_engine *view,
+                                   uint32_t household, bool *is_exact)
+{
+    const struct sw_plan_size *size = &plan->size.at[household];
+    uint32_t n = size->persons + count_others(plan, &view->registry, household);
+    uint32_t before = 0;
+    struct sw_facts all;
+    struct sw_json *row;
+    bool is_lone;
+
+    if (size->leavers > 0) {
+        sw_facts_of_household(view, household, &all);
+        before = size_before_moves(size, &all);
+    }
+    *is_exact = plan->is_whole || before > 0;
+    n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
+    if ((size->row.n == 0 && n >= before) ||
+        (n == size->counted && size->row.n > 0 && !*is_exact) ||
+        sw_json_parse(&view->arena,
+                      size->row.n > 0 ? size->row : bare_row(plan, view, household, &all), &row,
+                      NULL) != SW_OK)
+        return NULL;
+    /* Even in a whole list, one row with a blank size may stand for a family of any size. */
+    is_lone = n == 1 && sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW));
+    if (is_lone && before == 0)
+        return NULL;
+    /* Unless a whole list has counted the family, it keeps the members who were never listed. */
+    if ((is_lone || !plan->is_whole || size->row.n == 0) && n + size->leavers < before)
+        n = before - size->leavers;
+    resize(&view->arena, row, n);
+    return row;
 }
 
 void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, uint32_t household)
 {
     const struct sw_plan_size *size = &plan->size.at[household];
     const struct sw_str id = sw_household_id(view, household);
-    const uint32_t rest = size_without_leavers(view, size, household);
-    const bool is_exact = plan->is_whole || rest > 0;
-    uint32_t n = size->persons + count_others(plan, &view->registry, household);
+    /* It has to outdate the closing events of the earlier parts. */
+    const sw_time time = size->time > plan->moved_at ? size->time : plan->moved_at;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
-    struct sw_json *row;
+    bool is_exact;
+    const struct sw_json *row = closing_row(plan, view, household, &is_exact);
 
-    n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
-    if (!plan->is_whole || size->row.n == 0)
-        n = n > rest ? n : rest;
-    if ((size->row.n == 0 && rest == 0) || (n == size->counted && !is_exact) ||
-        sw_json_parse(&view->arena,
-                      size->row.n > 0 ? size->row : bare_row(plan, &view->registry, household),
-                      &row, NULL) != SW_OK)
+    if (row == NULL)
         return;
-    /* Even in a whole list, one row with a blank size may stand for a family of any size. */
-    if (n == 1 && rest != 1 &&
-        sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW)))
-        return;
-    resize(&view->arena, row, n);
     sw_cloudevent_begin(&w, SW_STR(SW_SIZE_EVENT), SW_STR(SW_REGISTER_SOURCE),
                         SW_STR("registry.household"),
                         sw_arena_printf(&view->arena, "household/%.*s", SW_STR_ARG(id)));
-    sw_cloudevent_time(&w, "time", size->time, 0);
-    sw_cloudevent_time(&w, "recordedtime", size->time, 0);
+    sw_cloudevent_time(&w, "time", time, 0);
+    sw_cloudevent_time(&w, "recordedtime", time, 0);
     for (const struct sw_json *m = row->first; m != NULL; m = m->next) {
         if (is_exact && sw_str_is(m->key, SW_INFERRED))
             continue;
