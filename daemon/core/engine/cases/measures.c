@@ -284,15 +284,14 @@ static sw_time twin_since(const struct sw_engine *e, const struct sw_act *a)
 }
 
 /* Checks whether a recent record of the action's measure, with the amount `fen`, is the same help.
- * It is if it came only by the other route, or if a bare text adds an amount or has none. */
+ * It is if it came only by the other route, or if a bare text adds the missing amount. */
 static bool is_twin(const struct sw_engine *e, const struct sw_case *c, const struct sw_act *a,
                     int64_t fen, enum route route)
 {
-    const bool lacks_amount = a->amount == 0 || fen == 0;
-
     if (route == (a->is_texted ? BY_FORM : BY_TEXT))
-        return lacks_amount || a->amount == fen;
-    return route != NO_ROUTE && lacks_amount && is_bare_text(a) && sw_case_is_helping(e, c);
+        return a->amount == 0 || fen == 0 || a->amount == fen;
+    return route != NO_ROUTE && fen == 0 && a->amount > 0 && is_bare_text(a) &&
+           sw_case_is_helping(e, c);
 }
 
 /* Removes the record of the help that the action reports again, and adds its details to *a. Returns
