@@ -290,6 +290,8 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
         return;
     for (enum sw_refusal r = SW_ACCEPTED + 1; r < SW_REFUSALS; r++)
         why = sw_str_is(sw_json_text(notice, "code"), sw_refusal_name(r)) ? r : why;
+    if (why == SW_REFUSED_ERASED) /* nobody can correct it, and nothing of it may be kept */
+        return;
     sw_awaited_add(p, notice);
     row->ended = 0;
     row->import = import_number(sw_json_text(notice, SW_IMPORT_ID));
@@ -300,7 +302,7 @@ void sw_service_store_row(struct sw_service *p, const struct sw_offer *o)
     row->sender = sw_arena_str(arena, o->feed);
     row->feed = sw_arena_str(arena, o->feed.n > 0 ? o->feed : sw_json_text(notice, "feed"));
     kept.body = sw_event_stamp(kept.body, o->author, arena);
-    row->is_whole = why != SW_REFUSED_ERASED && kept.body.n <= ROW_BYTES;
+    row->is_whole = kept.body.n <= ROW_BYTES;
     row->body = row->is_whole ? sw_arena_str(arena, kept.body) : SW_STR("");
     if (row->is_whole)
         sw_service_keep_identities(p, &kept);

@@ -43,6 +43,9 @@ bill after H100422 P2 '' 1 | publish
 is "$(traces "皇甫兰|$number|~0022|[^0-9]10[1-7]\.0[1-7]")" "" "no name, number or bill of hers is left, in the audit trail or log either"
 is "$(db "select count(*) from event where body like '%201.01%' or body like '%202.02%'")" 2 "other people's bills stay"
 like "$(bill late H100422 $number '' 103.03 | shouwang event publish - 2>&1)" erased "a bill that is sent again is not taken"
+printf '%s\n' 结算单号,姓名,身份证号,医疗类别,结算日期,个人自付 "J1,皇甫兰香,$number,住院,$(date +%F),108.08" >"$work/医保结算.csv"
+like "$(shouwang event import "$work/医保结算.csv" 2>&1)" erased "nor is a table's row"
+is "$(db "select count(*) from rejected where row_key <> 0")" 0 "which is not kept, and so awaits no correction"
 
 bill stranger H100422 $other 上官小云 301.01 | publish
 like "$(erase --yes "${other,,}")" 删除本人 "a member whom only a bill names is erased by her number"
