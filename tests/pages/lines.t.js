@@ -35,6 +35,24 @@ await test('a dozen numbers are shown, the income line first, and none that no r
   await inspect(page, 'tune-lines', [360, 1440]);
 });
 
+await test('a typed number outlasts another page, until it is discarded', async () => {
+  const [field, day] = [line().getByRole('spinbutton'), page.getByLabel('从哪天起')];
+  async function leave() {
+    await page.goto('/workbench#report');
+    await field.waitFor({ state: 'detached' });
+    await page.goBack();
+  }
+  await field.fill('4000');
+  await day.fill(inDays(3));
+  await until('the draft', () => page.evaluate(since => Object.values(sessionStorage).join().includes(since), inDays(3)));
+  await leave();
+  assert.deepEqual([await field.inputValue(), await day.inputValue()], ['4000', inDays(3)]);
+  await tap(page, '放弃草稿');
+  await sees(page, '先改一个数字');
+  await leave();
+  assert.equal(await field.inputValue(), '');
+});
+
 await test('a line names its families in the preview, and alerts from its start date', async () => {
   await line().getByRole('spinbutton').fill('3000');
   await page.getByLabel('从哪天起').fill(inDays(2));

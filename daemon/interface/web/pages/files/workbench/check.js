@@ -1,5 +1,4 @@
-// check.js - keeps a draft of the county's rules and has the daemon check it, for the form and the
-// editor.
+// check.js - keeps drafts of the county's numbers and rules, and has the daemon check a rule's.
 import { html, useEffect, useState } from './view.js';
 import { get, me } from './data.js';
 

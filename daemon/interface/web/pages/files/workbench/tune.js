@@ -1,9 +1,10 @@
 // tune.js - changes parameters: preview the effect, propose, have a second person approve,
 // or revert.
-import { html, useState } from './view.js';
+import { html, useEffect, useState } from './view.js';
 import { can, get, post, useData } from './data.js';
 import { changesText, date, minute } from './format.js';
 import { Curve, Missed, placeAndName } from './backtest.js';
+import { useKept } from './check.js';
 import { MoreResults, Results } from './reports.js';
 import { ProposedRules, RULE_VIEWS, RuleFold, Views, withUnit } from './rules.js';
 import {
@@ -474,7 +475,10 @@ const Past = ({ all }) => html`
 /** @param {{all: Tunable, name?: string, view?: string, results: Content}} props */
 function Tuning({ all, name, view = '', results }) {
   const nothing = { params: {}, rules: {} };
-  const [changes, setChanges] = useState(nothing);
+  /** @param {{activation: number, changes: Changes, since: string}} draft */
+  const isSpent = draft => draft.activation !== all.activation;
+  const [kept, keep] = useKept('numbers', isSpent);
+  const [changes, setChanges] = useState(kept ? kept.changes : nothing);
   const [tried, setTried] = useState(/** @type {Tried | undefined} */ (undefined));
   const [plotted, plot] = useState('');
   const curve = all.tunable_parameters.find(p => p.name === plotted);
@@ -482,14 +486,21 @@ function Tuning({ all, name, view = '', results }) {
   const choose = value =>
     setChanges({ ...changes, params: { ...changes.params, [plotted]: value } });
   const rule = all.tunable_rules.find(r => r.name === name);
-  const [since, setSince] = useState('');
+  const [since, setSince] = useState(kept ? kept.since : '');
   const text = withStart(changes, since);
   const edits = listChanges(text, all);
+  useEffect(() => {
+    const { params, rules } = changes; // the form and the editor keep their own drafts
+    keep({ activation: all.activation, changes: { params, rules }, since });
+  }, [text, since]);
+  function discard() {
+    setChanges(nothing);
+    setSince('');
+  }
   /** @type {(reason: string, effect: Effect) => Promise<string>} */
   async function proposeChanges(reason, effect) {
     const outcome = await propose({ changes: text, reason }, effect);
-    setChanges(nothing);
-    setSince('');
+    discard();
     return outcome;
   }
   const { items: waiting = [] } = useData('review/list', { kind: 'tuning' }).data || {};
@@ -515,6 +526,7 @@ function Tuning({ all, name, view = '', results }) {
           run=${() => tryOut(text).then(setTried)}
         />
         ${edits.length > 0 && html`<b>改了${edits.length}项</b>`}
+        ${edits.length > 0 && !view && html`<button onClick=${discard}>放弃草稿</button>`}
         <span class="dim"
           >${edits.join('；') || `先改${view ? '规则' : '一个数字'}；测算不会改动任何东西`}</span
         >
