@@ -27,6 +27,7 @@ struct funnel {
 struct follower {
     uint32_t first_period, last_period; /* indexes in sw_courses.periods, or SW_NONE */
     uint32_t alert;                     /* the latest in sw_outlines.alerts, or SW_NONE */
+    uint32_t answered;                  /* the alert of the latest finding, or SW_NONE */
     struct alerts in_period;
     struct funnel funnel;
     uint8_t outcome;    /* the bit of FINDINGS that the case's outcome last stood for, or 0 */
@@ -83,7 +84,8 @@ static struct sw_case_period *period_of(struct reader *r, struct follower *c,
         all->periods.at[c->last_period].next = all->periods.n;
     c->last_period = all->periods.n;
     c->in_period = (struct alerts){0};
-    *SW_ADD(all->periods) = (struct sw_case_period){s->number, period, 0, c->alert, SW_NONE};
+    *SW_ADD(all->periods) =
+        (struct sw_case_period){s->number, period, .alert = c->alert, .next = SW_NONE};
     return &all->periods.at[c->last_period];
 }
 
@@ -147,11 +149,27 @@ static uint32_t take_outcome(struct follower *c, const struct sw_step_outline *s
     return SW_FIGURE_BIT(TRUE);
 }
 
+/* Notes what a step's finding answers, before the period has its bit. Denials in a period add up.
+ */
+static void note_answered(struct follower *c, const struct sw_step_outline *s, uint32_t bit,
+                          struct sw_case_period *period)
+{
+    struct sw_answered *a = &period->answered[__builtin_ctz(bit) - SW_FIGURE_TRUE];
+
+    if (s->denial == 0)
+        a->since = SW_NONE;
+    else if ((period->figures & bit) == 0)
+        a->since = c->answered;
+    a->alert = c->answered = s->answers;
+}
+
 /* Adds a step's finding to the period's figures. It replaces the earlier ones, unless it only
  * denies a new alert: that says nothing about the need that was found before. */
-static void take_finding(struct follower *c, const struct sw_step_outline *s, uint32_t *figures)
+static void take_finding(struct follower *c, const struct sw_step_outline *s,
+                         struct sw_case_period *period)
 {
     const uint32_t finding = take_outcome(c, s);
+    uint32_t *figures = &period->figures;
 
     if (c->is_cleared && (finding == SW_FIGURE_BIT(TRUE) || s->kind == STEP_RELAPSED)) {
         c->is_cleared = false;
@@ -162,6 +180,7 @@ static void take_finding(struct follower *c, const struct sw_step_outline *s, ui
     }
     if (finding == 0 && s->denial == 0)
         return;
+    note_answered(c, s, s->denial != 0 ? s->denial : finding, period);
     *figures = s->denial != 0 ? *figures | s->denial : (*figures & ~FINDINGS) | finding;
     if (s->denial == 0 || c->funnel.finding == 0)
         c->funnel.finding = (uint8_t)(s->denial != 0 ? s->denial : finding);
@@ -190,7 +209,7 @@ static void take_step(struct reader *r, const struct sw_step_outline *s)
     if (s->alert != SW_NONE)
         take_alert(r, c, s);
     take_withdrawal(r, c, s);
-    take_finding(c, s, &period->figures);
+    take_finding(c, s, period);
     if (s->kind == STEP_MEASURE) {
         take_measure(r, &c->funnel, s);
         period->figures |= SW_FIGURE_BIT(HELPED);
@@ -233,7 +252,8 @@ static struct sw_courses follow(const struct sw_outlines *all, bool is_by_week, 
         all->first_message_on, .cases = sw_calloc((size_t)all->cases.n + 1, sizeof(*r.cases))};
 
     for (uint32_t number = 0; number < all->cases.n; number++)
-        r.cases[number] = (struct follower){SW_NONE, SW_NONE, .alert = SW_NONE};
+        r.cases[number] =
+            (struct follower){SW_NONE, SW_NONE, .alert = SW_NONE, .answered = SW_NONE};
     for (uint32_t i = 0; i < all->steps.n; i++) {
         if (all->steps.at[i].month <= last)
             take_step(&r, &all->steps.at[i]);

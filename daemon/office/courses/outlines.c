@@ -268,9 +268,10 @@ static void add_step(struct sw_outlines *all, const struct sw_outline_record *r,
     step.alert = r->is_alert ? alert : SW_NONE;
     if (r->is_alert)
         c->last_alert = alert;
+    summarise(all, r, alert, texts);
+    step.answers = c->last_effort == SW_NONE ? SW_NONE : all->efforts.at[c->last_effort].alert;
     if (!changes_no_figure(step.kind))
         *SW_ADD(all->steps) = step;
-    summarise(all, r, alert, texts);
     all->read.step = r->position;
 }
 

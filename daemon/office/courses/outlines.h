@@ -23,9 +23,10 @@ struct sw_step_outline {
     uint32_t number;
     sw_day day;
     int32_t month;
-    uint32_t alert;  /* its index in `alerts` if people were alerted; otherwise SW_NONE */
-    uint8_t kind;    /* an enum sw_step */
-    uint8_t outcome; /* an enum sw_stated_outcome */
+    uint32_t alert;   /* its index in `alerts` if people were alerted; otherwise SW_NONE */
+    uint32_t answers; /* the alert for which a visit counts after this step, or SW_NONE */
+    uint8_t kind;     /* an enum sw_step */
+    uint8_t outcome;  /* an enum sw_stated_outcome */
     /* Each is the bit of SW_FIGURE_TRUE, SW_FIGURE_NOT_TRUE or SW_FIGURE_WRONG_RECORD, or 0. */
     uint8_t finding; /* what the stated outcome stands for */
     uint8_t denial;  /* the finding with which the step denies a new alert */

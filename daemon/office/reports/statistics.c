@@ -129,8 +129,24 @@ static bool is_by_alert(const struct counting *c)
            c->f->by == SW_GROUP_BY_ROLE;
 }
 
-/* Returns the rows of an alert's rules, level or role. There are none for SW_NONE. */
-static struct keys rows_of_alert(struct counting *c, uint32_t alert)
+/* Checks whether the alert `earlier`, which may be SW_NONE, had a cause with at least its points.
+ */
+static bool had_cause(const struct sw_outlines *all, uint32_t earlier,
+                      const struct sw_cause_outline *cause)
+{
+    for (uint32_t i = 0; earlier != SW_NONE && i < all->alerts.at[earlier].n_causes; i++) {
+        const struct sw_cause_outline *was =
+            &all->causes.at[all->alerts.at[earlier].first_cause + i];
+
+        if (was->rule.name == cause->rule.name)
+            return was->points >= cause->points;
+    }
+    return false;
+}
+
+/* Returns the rows of an alert's rules, level or role. There are none for SW_NONE. Of the rules
+ * that its message did not name, those that the alert `since` had already are left out. */
+static struct keys rows_of_alert(struct counting *c, uint32_t alert, uint32_t since)
 {
     const struct sw_alert_outline *a;
     struct keys keys = {.n = 0};
@@ -140,8 +156,12 @@ static struct keys rows_of_alert(struct counting *c, uint32_t alert)
     a = &c->outlines->alerts.at[alert];
     if (c->f->by != SW_GROUP_BY_RULE)
         add_key(c, &keys, c->f->by == SW_GROUP_BY_LEVEL ? a->level : a->role);
-    for (uint32_t i = 0; c->f->by == SW_GROUP_BY_RULE && i < a->n_causes; i++)
-        add_key(c, &keys, c->outlines->causes.at[a->first_cause + i].rule);
+    for (uint32_t i = 0; c->f->by == SW_GROUP_BY_RULE && i < a->n_causes; i++) {
+        const struct sw_cause_outline *cause = &c->outlines->causes.at[a->first_cause + i];
+
+        if (cause->rule.name == a->news || !had_cause(c->outlines, since, cause))
+            add_key(c, &keys, cause->rule);
+    }
     return keys;
 }
 
@@ -155,9 +175,9 @@ static uint32_t row_of(struct counting *c, int32_t month, uint32_t area, uint32_
 
 /* Returns the rows in which something counts that happened in a month, after an alert. */
 static struct keys rows_of(struct counting *c, const struct sw_case_outline *t, int32_t month,
-                           uint32_t alert)
+                           uint32_t alert, uint32_t since)
 {
-    return is_by_alert(c) ? rows_of_alert(c, alert)
+    return is_by_alert(c) ? rows_of_alert(c, alert, since)
                           : (struct keys){{row_of(c, month, t->area, t->place)}, 1};
 }
 
@@ -214,8 +234,9 @@ static void count_figure(struct counting *c, struct counted_figure figure)
         add(c, figure.row, SW_STAT_VERIFIED, 1);
 }
 
-/* Counts a month of a case, whose latest alert was then `alert`. As in the report, a case about an
- * area is no household, and so counts only for the rules that it is about. */
+/* Counts a month of a case, whose latest alert was then `alert`. A finding counts for the alert
+ * that it answered. As in the report, a case about an area is no household, and so counts only for
+ * the rules that it is about. */
 static void count_month(struct counting *c, const struct sw_case_outline *t,
                         const struct sw_case_period *m, uint32_t alert)
 {
@@ -223,14 +244,19 @@ static void count_month(struct counting *c, const struct sw_case_outline *t,
                                          [SW_FIGURE_TRUE] = SW_STAT_TRUE,
                                          [SW_FIGURE_NOT_TRUE] = SW_STAT_NOT_TRUE,
                                          [SW_FIGURE_WRONG_RECORD] = SW_STAT_WRONG_RECORD};
-    struct keys rows;
 
     if (m->figures == 0 || !is_in_period(c, m->period) ||
         (t->household == SW_NONE && c->f->by != SW_GROUP_BY_RULE))
         return;
-    rows = rows_of(c, t, m->period, alert);
     for (size_t i = 0; i < SW_COUNTOF(stats); i++) {
-        for (uint8_t k = 0; k <= rows.n && (m->figures >> i & 1) != 0; k++)
+        const struct sw_answered a = i == SW_FIGURE_ALERTS ? (struct sw_answered){alert, SW_NONE}
+                                                           : m->answered[i - SW_FIGURE_TRUE];
+        struct keys rows;
+
+        if ((m->figures >> i & 1) == 0)
+            continue;
+        rows = rows_of(c, t, m->period, a.alert, a.since);
+        for (uint8_t k = 0; k <= rows.n; k++)
             count_figure(c, (struct counted_figure){t->household, (uint32_t)m->period,
                                                     k < rows.n ? rows.at[k] : SW_NONE, stats[i]});
     }
@@ -268,7 +294,7 @@ static void count_efforts(struct counting *c, const struct sw_case_outline *t)
 
         if (!is_in_period(c, e->month))
             continue;
-        rows = rows_of(c, t, e->month, e->alert);
+        rows = rows_of(c, t, e->month, e->alert, SW_NONE);
         for (int k = 0; k < SW_EFFORTS; k++)
             add_to_rows(c, &rows, stats[k], e->count[k]);
     }
@@ -294,10 +320,10 @@ static struct keys rows_of_opening(struct counting *c, const struct sw_case_outl
                                    int32_t month)
 {
     const struct sw_effort_outline *efforts = c->outlines->efforts.at;
-    struct keys rows = rows_of(c, t, month, SW_NONE);
+    struct keys rows = rows_of(c, t, month, SW_NONE, SW_NONE);
 
     for (uint32_t i = t->first_effort; i != SW_NONE && rows.n == 0; i = efforts[i].next)
-        rows = rows_of_alert(c, efforts[i].alert);
+        rows = rows_of_alert(c, efforts[i].alert, SW_NONE);
     return rows;
 }
 
@@ -339,7 +365,7 @@ static void count_all(struct counting *c)
     /* Give each rule, level or role the label of its oldest alert. */
     for (uint32_t i = 0; is_by_alert(c) && i < all->alerts.n; i++) {
         if (is_selected(c, &all->cases.at[all->alerts.at[i].number]))
-            rows_of_alert(c, i);
+            rows_of_alert(c, i, SW_NONE);
     }
     for (uint32_t number = 0; number < all->cases.n; number++) {
         if (!is_selected(c, &all->cases.at[number]))

@@ -51,6 +51,14 @@ like "$(curl -s -b "$work/C2.cookies" -H "X-CSRF-Token: $(cat "$work/C2.token")"
     -H 'Content-Type: application/json' -d "$form" "$pages/api/v1/household/visit")" \
     '"is_partial":true' "a form whose verdict is out of date says that it has not all counted"
 
+# ---- a finding counts for the rules whose alerts it answered ----
+
+is "$(counts house_lost)" "[4,1]" "need that was found before an alert does not count for its rule"
+denied() { stats rule 'map(select(.not_true_count > 0).key)'; }
+act H6 not_true --reason 已有保障
+shouwang case act "$(case_of H6)" not_true --by C2 --reason 已有保障 >>"$work/acts.log" 2>&1
+is "$(denied)" '["house_lost"]' "the denial of a new alert does not count for the causes of the standing need"
+
 # ---- a rule that is gone ----
 
 family H7 12000
