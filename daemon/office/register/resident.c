@@ -51,17 +51,19 @@ static bool has_value(const struct sw_facts *all, const char *name, const char *
 }
 
 /* Returns whether the household was lifted out of poverty. The national system divides the fact
- * `kind` between this column and the category. */
+ * `kind` between this column and the category. Any household can be in sudden hardship, so that
+ * kind does not tell. */
 static struct sw_str origin(struct sw_engine *e, const struct sw_facts *family)
 {
     struct sw_str kind = text_of(e, family, "kind");
     struct sw_value v;
-    bool is_lifted =
-        has(family, "lifted", SW_KBOOL, &v)
-            ? v.b
-            : has_value(family, "kind", "out") || has_value(family, "kind", "unstable");
+    const bool is_stated = has(family, "lifted", SW_KBOOL, &v);
+    const bool is_lifted =
+        is_stated ? v.b : has_value(family, "kind", "out") || has_value(family, "kind", "unstable");
 
-    return kind.n == 0 ? kind : sw_str(is_lifted ? "脱贫户" : "一般农户");
+    if (kind.n == 0 || (!is_stated && has_value(family, "kind", "sudden")))
+        return SW_STR("");
+    return sw_str(is_lifted ? "脱贫户" : "一般农户");
 }
 
 /* Returns the category under which the household is or was monitored, or an empty text. */

@@ -35,5 +35,11 @@ is "$(show "$income")" "7001 $(ago 10 %F) income.year" "neither it nor an older 
 load 新.csv "数据截至$(ago 5 %Y年%-m月%-d日)" "$titles,人均纯收入" "$head,16000" >/dev/null
 is "$(show "$income")" "32000 $(ago 5 %F) imported" "a newer one does"
 
+load 突发.csv "$titles,监测对象类别" "$place,72,陈三,610999197003030018,户主,突发严重困难户" >/dev/null
+shouwang household export --format csv >"$work/own.csv"
+shouwang event import "$work/own.csv" >/dev/null 2>&1
+is "$(shouwang household show 72 --format json | jq -c '[.kind.name, (.current_facts[] | select(.name == "lifted"))]')" \
+    '["sudden"]' "our own export does not guess whether a family in sudden hardship was once poor"
+
 stop_daemon
 done_testing
