@@ -524,7 +524,7 @@ static sw_time usual_deadline(const struct view *v, const struct visit *visit)
 
 struct answer_search {
     uint32_t n_old, n_read; /* steps */
-    bool is_found;
+    bool is_found, is_moved;
     bool is_withdrawn, is_raised_again;
 };
 
@@ -539,6 +539,7 @@ static void note_answer(void *search, const struct sw_step_row *step)
     s->is_raised_again |= s->is_withdrawn && kind == STEP_RAISED;
     if (sw_str_is(step->actor, "engine"))
         return;
+    s->is_moved |= kind == STEP_EVACUATED;
     s->is_found |= kind == STEP_NEEDS_HELP || kind == STEP_HELPED || kind == STEP_NOT_TRUE ||
                    kind == STEP_GREEN || kind == STEP_PAUSED ||
                    (kind == STEP_ACKNOWLEDGED && sw_str_has(step->text, "新的预警无风险"));
@@ -610,6 +611,10 @@ static bool check_visit(const struct view *v, struct visit *visit)
      * a case too. */
     if (c->earlier != SW_NONE && sw_case_number(e, c->earlier) == visit->number &&
         (has_new_answer(v, sw_case_at(e, c->earlier)) || sw_subject_has_ended(e, subject)))
+        return false;
+    /* That the family has been moved answers its warning, and no other news. */
+    if (visit->news.news == NEWS_CAUSE && e->rules->rule[visit->news.rule].evacuates &&
+        read_new_steps(v, c).is_moved)
         return false;
     visit->number = c->number;
     /* A second person may have approved the deadline that plots.txt proposes for all levels. */

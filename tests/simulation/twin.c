@@ -317,40 +317,59 @@ static void check_reported(struct checker *c, const struct sw_engine *e, uint32_
                  difference, line);
 }
 
+/* Checks a household that is monitored in only one of the two counties. `same` is its index in the
+ * twin. */
+static void check_roll(struct checker *c, const struct sw_engine *e, uint32_t subject,
+                       uint32_t same, const char *line)
+{
+    const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
+    bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
+
+    if (exempt(c, EX_ALREADY_EXCUSED, is_excused(c->twin, same, true)))
+        return;
+    if (same != SW_NONE &&
+        (is_by_right(c, same, line, true) ||
+         exempt(c, EX_ENTERED_BY_NEWS, is_news && is_entered_by_news(twin, same, line))))
+        excuse(c->twin, same, true);
+    else
+        check_reported(c, e, subject, "has entered or left the roll", line, false);
+}
+
+/* Checks a subject that has the serious case `due` in the twin. */
+static void check_harm(struct checker *c, const struct sw_engine *e, uint32_t subject,
+                       const struct sw_case *due, const char *line)
+{
+    struct twin *t = c->twin;
+    const uint32_t same = due->subject;
+    const char *harm = harm_to(c, e, sw_is_area(subject) ? same : subject, due);
+
+    c->applied[INV_ALONE_CASE]++;
+    if (harm == NULL || exempt(c, EX_ALREADY_EXCUSED, is_excused(t, same, false)))
+        return;
+    if (is_by_right(c, same, line, false) ||
+        exempt(c, EX_SECOND_OPINION, has_ended_by_second_vote(e, subject, due, t->actor)))
+        excuse(t, same, false);
+    else if (past_of(t, subject)->had_serious_case && active_case(e, heir_of(e, subject)) == NULL)
+        violated(c, INV_ALONE_CASE, "that of %.*s after: %s", SW_STR_ARG(subject_id(e, subject)),
+                 line);
+    else
+        check_reported(c, e, subject, harm, line, is_forestalled(t, e, subject));
+}
+
 static void compare_subject(struct checker *c, const struct sw_engine *e, uint32_t subject,
                             const char *line)
 {
-    struct twin *t = c->twin;
-    const struct sw_engine *twin = sw_service_engine(t->play.service);
+    const struct sw_engine *twin = sw_service_engine(c->twin->play.service);
     struct sw_str id = subject_id(e, subject);
     uint32_t same = sw_is_area(subject) ? AREA_BIT | sw_registry_area(&twin->registry, id)
                                         : sw_intern_find(&twin->registry.household_id, id);
     const struct sw_case *due = active_case(twin, same);
-    bool changes_roll = is_on_roll(e, subject) != is_on_roll(twin, same);
-    bool is_news = actor_of(e, line) == SW_NONE && !sw_str_starts(sw_str(line), SW_STR("pass "));
-    const char *harm = NULL;
 
     c->applied[INV_REPORTED] += is_on_roll(twin, same);
-    if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE) {
-        c->applied[INV_ALONE_CASE]++;
-        harm = harm_to(c, e, sw_is_area(subject) ? same : subject, due);
-    }
-    if ((!changes_roll && harm == NULL) ||
-        exempt(c, EX_ALREADY_EXCUSED, is_excused(t, same, changes_roll)))
-        return;
-    if (same != SW_NONE &&
-        (is_by_right(c, same, line, changes_roll) ||
-         exempt(c, EX_SECOND_OPINION,
-                !changes_roll && has_ended_by_second_vote(e, subject, due, t->actor)) ||
-         exempt(c, EX_ENTERED_BY_NEWS,
-                is_news && changes_roll && is_entered_by_news(twin, same, line))))
-        excuse(t, same, changes_roll);
-    else if (harm != NULL && past_of(t, subject)->had_serious_case &&
-             active_case(e, heir_of(e, subject)) == NULL)
-        violated(c, INV_ALONE_CASE, "that of %.*s after: %s", SW_STR_ARG(id), line);
-    else
-        check_reported(c, e, subject, changes_roll ? "has entered or left the roll" : harm, line,
-                       !changes_roll && is_forestalled(t, e, subject));
+    if (is_on_roll(e, subject) != is_on_roll(twin, same))
+        check_roll(c, e, subject, same, line);
+    if (due != NULL && sw_subject_of(twin, same)->level >= LEVEL_ORANGE)
+        check_harm(c, e, subject, due, line);
 }
 
 /* Checks that no large pending bill is lost without a report. */
