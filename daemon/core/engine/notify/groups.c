@@ -50,14 +50,20 @@ static int64_t place_in_handover(const struct sw_engine *e, const struct sw_noti
            n->index;
 }
 
+/* Checks whether the receiver knows that the case needs work: from its alert, or because its
+ * finding is the receiver's own. */
+static bool knows_case(const struct sw_engine *e, const struct sw_notice *n)
+{
+    return n->sent.knows == KNOWS_ALERT || sw_case_at(e, n->index)->verdict_by == n->to;
+}
+
 bool sw_is_bundled_reminder(const struct sw_engine *e, const struct sw_notice *n)
 {
     /* While `clock.done` is 0, no scheduled reminder has been due. This one was then requested by a
      * person or replaces an undelivered alert, and must not wait. */
     return e->rules->sending.reminder_hours > 0 && sw_is_prompt(n->kind) &&
            n->kind != NOTICE_UNACKNOWLEDGED && sw_clock_has_reminded(sw_case_at(e, n->index)) &&
-           (n->to & TEAM_BIT) == 0 && n->sent.knows == KNOWS_ALERT &&
-           !sw_is_for_overdue_digest(e, n);
+           (n->to & TEAM_BIT) == 0 && knows_case(e, n) && !sw_is_for_overdue_digest(e, n);
 }
 
 bool sw_is_bundled_red(const struct sw_engine *e, const struct sw_notice *n)
