@@ -2,6 +2,7 @@
  *
  * A person gets one message for all the steps that are due, and none for some minutes after it. An
  * earthquake thus rings a township's phone no more often than a single house does. */
+#include "core/engine/cases/deadlines/clocks.h"
 #include "core/engine/cases/deadlines/evacuation.h"
 #include "core/engine/notify/kinds_internal.h"
 #include "core/engine/notify/tracking_internal.h"
@@ -88,6 +89,19 @@ static bool select_step(struct sw_engine *e, struct sw_notice *n, const void *ct
     return n == ctx || (sw_is_unacknowledged(e, n->index) && sw_quiet_until(e, n, e->now) == 0);
 }
 
+/* Makes up for the reminders of an outage, which the steps in `b` have replaced. Their text is sure
+ * to name only the first case. */
+static void remind_of_others(struct sw_engine *e, const struct sw_notice_bundle *b)
+{
+    for (size_t i = 1; i < b->n; i++) {
+        const struct sw_notice *n = sw_bundled_notice(e, b, i);
+        const struct sw_case *c = sw_case_at(e, n->index);
+
+        if (n->missed && n->to == c->acting && sw_clock_is_late(c))
+            sw_case_request_notice(e, n->index, NOTICE_REMIND, NOTIFY_CADRE, n->to);
+    }
+}
+
 void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
 {
     const uint32_t to = n->to;
@@ -119,6 +133,7 @@ void sw_ladder_schedule(struct sw_engine *e, struct sw_notice *n)
         if (is_called) /* a call takes the place of no text that is under way */
             sw_bundled_notice(e, &b, i)->sent.message = last_text;
     }
+    remind_of_others(e, &b);
 }
 
 /* ---- what becomes of the messages --------------------------------------------------------- */
