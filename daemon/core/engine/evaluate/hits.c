@@ -201,6 +201,8 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     /* A rollback has released the hit from its `clear`; see sw_release_undone_causes(). */
     const bool is_undone = hit->state == HIT_KEPT && r->keep == 0 && j->removal == REMOVAL_NONE;
     enum sw_removal gone = hit->state == HIT_CARRIED || is_undone ? REMOVAL_RULES : j->removal;
+    /* A newer statement has met `clear` without lowering the points. resumes() needs that day. */
+    const bool is_outdated = gone == REMOVAL_REPLACED && r->clear != NULL && j->drop == 0;
     const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
 
@@ -226,7 +228,7 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     hit->state = HIT_OFF;
     /* A retraction leaves the day on which the cause last ended, if it has held before. */
     if (gone != REMOVAL_RETRACTED || was_denied)
-        hit->ended = counted && gone == REMOVAL_NONE ? j->e->today : 0;
+        hit->ended = counted && (gone == REMOVAL_NONE || is_outdated) ? j->e->today : 0;
     if (!counted || gone != REMOVAL_NONE || !sw_has_level_or_case(st))
         hit->score = 0;
     if (gone != REMOVAL_NONE || was_denied || (j->e->ctx.backfill && !hit->is_named))
@@ -236,14 +238,17 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     sw_frame_set_fired(j->e, rule, false);
 }
 
-/* Checks whether a retraction has taken away what had ended a hit: it has brought points back, and
- * the rule's `clear` condition no longer holds. The hit then need not meet `when` again. */
+/* Checks whether a retraction may have taken away what had ended a hit, since the rule's `clear`
+ * condition no longer holds. The hit then need not meet `when` again. */
 static bool resumes(struct evaluation *j, const struct sw_rule *r, const struct sw_hit *hit)
 {
-    if (j->removal != REMOVAL_RETRACTED || j->gain == 0 || r->clear == NULL ||
-        hit->state != HIT_OFF || hit->since == 0)
+    if (j->removal != REMOVAL_RETRACTED || r->clear == NULL || hit->state != HIT_OFF ||
+        hit->since == 0)
         return false;
-    /* A hit that a replaced statement has ended has no day of its end. */
+    /* A hit that was itself retracted, or lost its points with a record, needs further points. */
+    if (hit->ended < hit->since && j->gain == 0)
+        return false;
+    /* A hit that a replaced statement has ended may have no day of its end. */
     return (hit->ended == 0 || j->e->today - hit->ended <= IMPORT_DAYS) && in_force(j, r) &&
            !is_moot(j, hit->rule) && !sw_value_is_true(value_of(j, r, EXPRESSION_CLEAR, r->clear));
 }
