@@ -38,6 +38,15 @@ static bool is_found(const struct sw_engine *e, uint32_t household, const char *
            sw_first_record_day(e, household, e->rules->decision[FAMILY_NAMED], 0) != SW_DAY_NEVER;
 }
 
+/* Checks whether `line` is the form of a visit to this household, and states facts. */
+static bool states_facts(const char *id, const char *line)
+{
+    char visit[80];
+
+    snprintf(visit, sizeof(visit), "household visit household=%s ", id);
+    return strstr(line, visit) != NULL && strstr(line, " facts=") != NULL;
+}
+
 void note_rises(struct checker *c, const struct play *p, const char *line)
 {
     const struct sw_engine *e = sw_service_engine(p->service);
@@ -60,6 +69,8 @@ void note_rises(struct checker *c, const struct play *p, const char *line)
         snprintf(rise.household, sizeof(rise.household), "%.*s",
                  SW_STR_ARG(sw_intern_text(&e->registry.household_id, h)));
         l->was_found[h] |= is_found(e, h, rise.household, line);
+        l->was_found[h] |=
+            last != NULL && last->closed >= e->today && states_facts(rise.household, line);
         if (rise.level > l->level[h] && !exempt(c, EX_BACKTEST_ENDED, l->is_over) &&
             !exempt(c, EX_BACKTEST_IGNORES_DENIAL, l->was_denied[h]) &&
             !exempt(c, EX_BACKTEST_IGNORES_FINDING, l->was_found[h])) {

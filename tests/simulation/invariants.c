@@ -365,6 +365,14 @@ static bool is_alert(const struct sent *s)
     return false;
 }
 
+/* Checks whether a text asks for a step of the workflow, or reminds of one, and names no visit. */
+static bool asks_for_step(const struct sent *s)
+{
+    return strstr(s->body, "入户") == NULL &&
+           (strcmp(s->kind, "ask") == 0 ||
+            (strcmp(s->kind, "remind") == 0 && strstr(s->body, "现为") != NULL));
+}
+
 /* Returns true if the alert at `at` was followed by the notice of an earlier end of the case. */
 static bool was_called_off(const struct play *p, size_t at, uint32_t number)
 {
@@ -442,10 +450,15 @@ static bool has_successor(const struct sw_engine *e, uint32_t number)
     return false;
 }
 
+static bool is_in_charge(const struct sw_engine *e, const struct sw_case *c, const char *phone)
+{
+    return c->acting != SW_NONE && sw_str_is(phone_of(e, c->acting), phone);
+}
+
 /* Checks whether somebody who is not in charge has no visit left to make. */
 static bool is_visit_done(const struct sw_engine *e, const struct sw_case *c, const char *phone)
 {
-    if (c->acting != SW_NONE && sw_str_is(phone_of(e, c->acting), phone))
+    if (is_in_charge(e, c, phone))
         return false;
     if (c->verdict == VERDICT_TRUE)
         return c->need_at >= c->news_at;
@@ -480,7 +493,9 @@ static void check_ending(const struct view *v, const struct sw_case *c, const st
         v->checker->applied[INV_END_NOTICE] += !s->is_forgotten && strcmp(s->to, m->closed_by) != 0;
         if (was_called_off(p, i, m->number) || got_message_since(p, m->closed_at, s->to, m->number))
             continue;
-        if (exempt(v->checker, EX_VISIT_DONE, is_visit_done(v->engine, c, s->to)))
+        if (exempt(v->checker, EX_VISIT_DONE, is_visit_done(v->engine, c, s->to)) ||
+            exempt(v->checker, EX_STEP_PASSED_ON,
+                   asks_for_step(s) && !is_in_charge(v->engine, c, s->to)))
             s->is_forgotten = true;
         else if (!may_lack_end_notice(v, m, s))
             violated(v->checker, INV_END_NOTICE,
