@@ -144,8 +144,9 @@ static uint32_t size_before_moves(const struct sw_plan_size *size, const struct 
                : 0;
 }
 
-/* Returns a row of one person for a household that has none in the files. It keeps the income per
- * head. An imported event lists its household again, so it repeats the end of a dropped one. */
+/* Returns a row of one person for a household whose size the files do not count. If they omit the
+ * household, the row keeps its income per head. An imported event lists its household again, so the
+ * row repeats the end of a dropped one. */
 static struct sw_str bare_row(struct sw_table_plan *plan, struct sw_engine *view,
                               uint32_t household, const struct sw_facts *all)
 {
@@ -158,7 +159,7 @@ static struct sw_str bare_row(struct sw_table_plan *plan, struct sw_engine *view
     char yuan[SW_FEN_SIZE];
     struct sw_str per_head = SW_STR("");
 
-    if (income.kind == SW_KMONEY)
+    if (income.kind == SW_KMONEY && (mark & MARK_SEEN) == 0)
         per_head =
             sw_arena_printf(&view->arena, ",\"income_12m\":%s",
                             sw_fen_format(income.i / sw_income_heads(view, household, all), yuan));
