@@ -41,4 +41,5 @@ log reply case=101 gateway=sms result=unreached
 log message case=101 gateway=sms status=superseded
 log delivery report case=102 gateway=sms status=held
 log delivery report case=102 gateway=sms status=held
+log delivery report case=102 gateway=sms status=held
 log message case=102 gateway=sms status=superseded
