@@ -120,7 +120,7 @@ await test('the family enters monitoring by every step, and only its own phone g
   await as('cadre', `/form/${N}/application`, page => sees(page, '老伴住院花了五万'));
   await answer('cadre', '户主已签字授权', 'checking');
   await answer('town', '比对过了，符合条件', 'review', { 'fact.car': '无' });
-  assert.match(await county.tool('form', 'fill', N, 'check'), /有小汽车：不详.*车辆无，城镇住房未查/s, 'the register before the check, and the results');
+  assert.match(await county.tool('form', 'fill', N, 'check'), /有小汽车：不详.*小汽车无，城镇住房未查/s, 'the register before the check, and the results');
   assert.match(await county.tool('household', 'show', HOUSEHOLD), /有小汽车\W*否/);
   await answer('team', '评议通过，今天公示', 'notice');
   for (const form of ['application', 'check', 'approval']) {
