@@ -149,7 +149,7 @@ is "$(ls "$work/data/uploads" | grep -c 'file\|refused\|preview')" 0 "although n
 register=$work/households.csv
 printf 'id,area,name,income_12m\nH100422,610999101201,李四,51000\n' >"$register"
 id=$(send again "$register" 0 999 | jq .upload)
-previewed='"\(.state.name) \(.preview.stored_count)"'
+previewed='"\(.state.name) \(.register_diff.finding_counts.household.changed)"'
 becomes "ready 1" "a register waits with its preview" show "$previewed"
 shouwang event import --quiet "$register" 2>>"$work/setup.log"
 is "$(send again "$register" 0 0 | jq .upload)" "$id" "when it is chosen again, it is the same upload"
