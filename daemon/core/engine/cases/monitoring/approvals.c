@@ -74,7 +74,7 @@ struct sw_str sw_approver_hindrance(struct sw_engine *e, const struct sw_case *c
 
     if (sw_approver_refusal(e, c, cadre).n == 0)
         return text;
-    for (uint8_t i = 0; i < WORKFLOW_APPROVALS; i++)
+    for (int i = 0; i < WORKFLOW_APPROVALS; i++)
         earlier[i + 1] = st->approval == 0 || i + 1 == st->approval ? SW_NONE : c->approver[i];
     for (size_t i = 0; i < SW_COUNTOF(earlier); i++) {
         const struct sw_review_item *report = sw_report_joining(e, cadre, earlier[i]);
