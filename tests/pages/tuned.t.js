@@ -99,6 +99,7 @@ await test('a change closes no red case, and is taken back by two people', async
   await tap(deputy, '同意，马上生效');
   await sees(deputy, '周正提出：改错了');
   await until('it is red again', () => level() === 'red');
+  await Promise.all([page.close(), deputy.close()]); // or they would preview later proposals as these take effect
 });
 
 await test('two officers withdraw the case that a rule has left without a level', async () => {
@@ -140,6 +141,7 @@ await test('one approval takes back a rule and withdraws its cases', async () =>
   await inspect(deputy, 'tune-rollback', [1440]);
   await tap(deputy, '同意，马上生效');
   await until('it is closed', () => county.stateOf(number) === 'closed');
+  await Promise.all([page.close(), deputy.close()]);
 });
 
 await test('a change voids only the proposals about the same number, and their author is told', async () => {
