@@ -32,5 +32,5 @@ like "$output" "http://127.0.0.1:7481/setup?key=" "the installation prints the f
 like "$(inside 'shouwang version')" "$(git -c safe.directory='*' -C "$top" log -1 --format=%h)" "the version names the commit"
 
 follow install/sms
-like "$output" 属实待帮扶 "without the clone, an event becomes a text, whose answer moves the case"
+like "$output" needs_help "without the clone, an event becomes a text, whose answer moves the case"
 done_testing
