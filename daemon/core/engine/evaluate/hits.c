@@ -245,8 +245,9 @@ static bool resumes(struct evaluation *j, const struct sw_rule *r, const struct 
     if (j->removal != REMOVAL_RETRACTED || r->clear == NULL || hit->state != HIT_OFF ||
         hit->since == 0)
         return false;
-    /* A hit that was itself retracted, or lost its points with a record, needs further points. */
-    if (hit->ended < hit->since && j->gain == 0)
+    /* A record that changed no points has ended nothing. A hit that was itself retracted, or lost
+     * its points with a record, needs further points. */
+    if (j->gain == 0 && (j->drop == 0 || hit->ended < hit->since))
         return false;
     /* A hit that a replaced statement has ended may have no day of its end. */
     return (hit->ended == 0 || j->e->today - hit->ended <= IMPORT_DAYS) && in_force(j, r) &&
