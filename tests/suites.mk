@@ -29,7 +29,7 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             delivery/earthquake delivery/provider-limits delivery/provider-months \
             delivery/smpp-outages reports/message-costs \
             delivery/sms-templates delivery/vendor-gateways \
-            feeds/changing-rows \
+            feeds/changing-rows feeds/counted-once feeds/same-record \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \
             feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
             feeds/refused-rows feeds/sequence-gaps feeds/subscribe feeds/table-properties \
@@ -37,14 +37,15 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             interface/error-codes interface/guide interface/help interface/installed-cli \
             interface/irreversible-commands interface/list-filters interface/manual \
             interface/manual-examples interface/pasted-ids interface/readme-examples \
+            interface/one-language interface/watch \
             monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
-            operation/install operation/lost-hours \
+            operation/faults operation/install operation/lost-hours \
             operation/resend-after-restore operation/setup operation/standby \
             operation/upgrade-files operation/upgrade-reevaluates \
             privacy/erase privacy/erase-member privacy/free-text privacy/personal-details privacy/pseudonym-key \
             privacy/retention privacy/stolen-files register/roll-export register/whole-list \
             reports/case-record reports/exit-report reports/exports reports/first-report \
-            reports/past-months \
+            reports/later-alerts reports/overview reports/past-months \
             reports/counted-year reports/form-truth reports/office-reports reports/reprints \
             rules/backtest rules/json-schema rules/local-file rules/new-benefit rules/preview \
             rules/rule-versions rules/rules-interrupted rules/settings scoring/benefit-periods \
