@@ -105,35 +105,46 @@ static void put_visits_each(const struct sw_result *out, const uint64_t n[SW_STA
     FIELD("alert_count", INTEGER, n[SW_STAT_ALERTS], "新增预警", "ALERTED")
 static const struct sw_result_type statistics_type = {"Statistics", SW_FIELDS(STATISTICS)};
 
-/* Returns the number of open cases that `case list` has for a row, or SW_NONE unless the row is
- * that of a rule or an area. */
-static uint32_t count_listed(struct sw_call *call, const struct sw_stats_filter *f,
-                             const struct sw_backlog *by_area, struct sw_str key)
+static bool is_by_area(enum sw_grouping by)
 {
-    const struct sw_engine *e = sw_call_engine(call);
+    return by == SW_GROUP_BY_TOWN || by == SW_GROUP_BY_VILLAGE;
+}
+
+/* Returns the number of open cases that `case list --cause` finds for this rule in the filter's
+ * area. */
+static uint32_t count_of_rule(const struct sw_engine *e, const struct sw_stats_filter *f,
+                              struct sw_str name)
+{
+    const uint32_t rule = sw_rule_find(e->rules, name);
     uint32_t n = 0;
-
-    if (f->by == SW_GROUP_BY_TOWN || f->by == SW_GROUP_BY_VILLAGE) {
-        const uint32_t area =
-            sw_registry_area(&e->registry, sw_arena_printf(&call->arena, "%.*s%s", SW_STR_ARG(key),
-                                                           f->by == SW_GROUP_BY_TOWN ? "000" : ""));
-
-        return area == SW_NONE ? 0 : by_area[area].open;
-    }
-    if (f->by != SW_GROUP_BY_RULE)
-        return SW_NONE;
-    const uint32_t rule = sw_rule_find(e->rules, key);
 
     for (uint32_t i = 0; i < sw_open_count(e); i++) {
         const struct sw_case *c = sw_case_at(e, sw_open_index(e, i));
         const uint32_t place = sw_place_of(e, c->subject);
 
-        n += sw_case_has_cause(e, c, key, rule) &&
+        n += sw_case_has_cause(e, c, name, rule) &&
              sw_filter_area_matches(place == SW_NONE ? SW_STR("")
                                                      : sw_area_code(&e->registry, place),
                                     f->area, f->codes);
     }
     return n;
+}
+
+/* Returns the number of open cases that `case list` has for a row, or SW_NONE unless the row is
+ * that of a rule or an area. `by_area` is needed only for an area. */
+static uint32_t count_listed(struct sw_call *call, const struct sw_stats_filter *f,
+                             const struct sw_backlog *by_area, struct sw_str key)
+{
+    uint32_t area;
+
+    if (f->by == SW_GROUP_BY_RULE)
+        return count_of_rule(sw_call_engine(call), f, key);
+    if (!is_by_area(f->by))
+        return SW_NONE;
+    area = sw_registry_area(sw_call_registry(call),
+                            sw_arena_printf(&call->arena, "%.*s%s", SW_STR_ARG(key),
+                                            f->by == SW_GROUP_BY_TOWN ? "000" : ""));
+    return area == SW_NONE ? 0 : by_area[area].open;
 }
 
 static void put_statistics(struct sw_call *call, const struct sw_stats_row *row, uint32_t listed)
@@ -249,7 +260,7 @@ static enum sw_status count_groups(struct groups *g, struct sw_stats_filter f)
 
     f.by = g->by;
     f.all = g->all;
-    if (sw_call_engine(call) == NULL)
+    if ((is_by_area(f.by) || f.by == SW_GROUP_BY_RULE) && sw_call_engine(call) == NULL)
         return SW_STATUS_FAILED;
     outlines = sw_call_outlines(call, SW_CASE_OUTLINES);
     if (outlines == NULL)
@@ -295,7 +306,8 @@ static enum sw_status report_stats(struct sw_call *call)
     if (status == SW_STATUS_OK)
         status = count_groups(&groups, f);
     if (status == SW_STATUS_OK) {
-        struct sw_backlog *by_area = sw_backlog_by_area(sw_call_engine(call));
+        struct sw_backlog *by_area =
+            is_by_area(f.by) ? sw_backlog_by_area(sw_call_engine(call)) : NULL;
 
         for (size_t i = 0; i < groups.rows.n; i++)
             put_statistics(call, &groups.rows.at[i],
