@@ -332,6 +332,13 @@ static void place_costs(struct reading *g, const struct limits *l, struct ends *
     }
 }
 
+/* Checks whether a cost has the same known value in up_to()'s key field as the refund at `c`. */
+static bool has_same_key(const struct ending *e, const struct sw_cursor *c, const struct end *cost)
+{
+    return e->key >= 0 && c->field[e->key].kind != SW_KUNKNOWN && cost->key.kind != SW_KUNKNOWN &&
+           sw_value_equal(c->field[e->key], cost->key);
+}
+
 /* Repays from *fen the costs of the query's step `k`: with `is_own` those that have the refund's
  * key, and otherwise all that count. Returns how much has gone to costs that count. */
 static int64_t repay(struct reading *g, uint32_t k, const struct sw_cursor *c, bool is_own,
@@ -349,11 +356,11 @@ static int64_t repay(struct reading *g, uint32_t k, const struct sw_cursor *c, b
     for (size_t i = g->ends[k].n; i > 0 && *fen > 0; i--) {
         struct end *cost = &g->ends[k].at[i - 1];
         const int64_t paid = cost->open < *fen ? cost->open : *fen;
+        const bool is_eligible =
+            is_own ? has_same_key(e, c, cost) && (cost->counts || c->day - cost->day <= REPAID_DAYS)
+                   : cost->counts;
 
-        if (paid <= 0 || cost->day > last || cost->day > g->frame->today ||
-            (!cost->counts && (!is_own || c->day - cost->day > REPAID_DAYS)) ||
-            (is_own &&
-             (cost->key.kind == SW_KUNKNOWN || !sw_value_equal(c->field[e->key], cost->key))))
+        if (!is_eligible || paid <= 0 || cost->day > last || cost->day > g->frame->today)
             continue;
         cost->open -= paid;
         *fen -= paid;

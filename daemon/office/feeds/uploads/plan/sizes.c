@@ -133,15 +133,14 @@ void sw_plan_note_move(struct sw_table_plan *plan, struct sw_engine *view,
     size->time = env->time > size->time ? env->time : size->time;
 }
 
-/* Returns the household's known size if members move out and the files do not give the new size
- * themselves, and otherwise 0. */
+/* Returns the known size of a household that members leave. Returns 0 if the files state the new
+ * size, or if no member would remain. */
 static uint32_t size_before_moves(const struct sw_plan_size *size, const struct sw_facts *all)
 {
     const struct sw_value known = sw_fact_named(all, "members_n").value;
 
-    return size->leavers > 0 && !size->is_stated && known.kind == SW_KINT && known.i > size->leavers
-               ? (uint32_t)known.i
-               : 0;
+    return !size->is_stated && known.kind == SW_KINT && known.i > size->leavers ? (uint32_t)known.i
+                                                                                : 0;
 }
 
 /* Returns a row of one person for a household whose size the files do not count. If they omit the
@@ -174,6 +173,7 @@ static struct sw_json *closing_row(struct sw_table_plan *plan, struct sw_engine 
                                    uint32_t household, bool *is_exact)
 {
     const struct sw_plan_size *size = &plan->size.at[household];
+    const bool has_row = size->row.n > 0;
     uint32_t n = size->persons + count_others(plan, &view->registry, household);
     uint32_t before = 0;
     struct sw_facts all;
@@ -186,18 +186,17 @@ static struct sw_json *closing_row(struct sw_table_plan *plan, struct sw_engine 
     }
     *is_exact = plan->is_whole || before > 0;
     n = n > size->counted ? n : size->counted; /* the parser has counted refused rows too */
-    if ((size->row.n == 0 && n >= before) ||
-        (n == size->counted && size->row.n > 0 && !*is_exact) ||
-        sw_json_parse(&view->arena,
-                      size->row.n > 0 ? size->row : bare_row(plan, view, household, &all), &row,
-                      NULL) != SW_OK)
+    if (has_row ? n == size->counted && !*is_exact : n >= before)
+        return NULL;
+    if (sw_json_parse(&view->arena, has_row ? size->row : bare_row(plan, view, household, &all),
+                      &row, NULL) != SW_OK)
         return NULL;
     /* Even in a whole list, one row with a blank size may stand for a family of any size. */
     is_lone = n == 1 && sw_str_lists(sw_json_text(row, SW_INFERRED), ' ', SW_STR(SW_LONE_ROW));
     if (is_lone && before == 0)
         return NULL;
     /* Unless a whole list has counted the family, it keeps the members who were never listed. */
-    if ((is_lone || !plan->is_whole || size->row.n == 0) && n + size->leavers < before)
+    if ((is_lone || !plan->is_whole || !has_row) && n + size->leavers < before)
         n = before - size->leavers;
     resize(&view->arena, row, n);
     return row;
