@@ -47,8 +47,8 @@ struct sw_str sw_audit_local_account(struct sw_call *call, uid_t uid, struct sw_
 struct sw_str sw_audit_subject(struct sw_call *call, struct sw_str subject);
 /* Queues a record that the caller viewed `subject`, unless the last hour already has one. */
 void sw_audit_view(struct sw_call *call, struct sw_str subject);
-/* Checks whether a call is recorded as an export. So is the spreadsheet of a report, which names
- * nobody and needs no permission to export. */
+/* Checks whether the audit records a call as an export. That includes a report's spreadsheet,
+ * although it has no names and needs no permission to export. */
 bool sw_call_is_download(const struct sw_call *call);
 /* Records that the caller has had paper forms of this case filled in; `forms` are their labels. The
  * same request within a minute is the same print, because a form's page fetches it once more. */

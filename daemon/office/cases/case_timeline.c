@@ -306,7 +306,8 @@ static void follow_stages(struct timeline *t, const struct entry *e, struct sw_s
         complete(t, entered, e->at);
 }
 
-/* Checks whether the step after a new cause, or the end of the steps, says that it is no news. */
+/* Checks whether `next`, the step after a new cause, records that no alert was sent because the
+ * staff knew of that cause. Returns false at the end of the steps. */
 static bool is_known(const struct sw_step_row *next)
 {
     return next->number != 0 && sw_step_by_name(next->kind) == STEP_NOT_SENT &&

@@ -149,8 +149,8 @@ static uint32_t take_outcome(struct follower *c, const struct sw_step_outline *s
     return SW_FIGURE_BIT(TRUE);
 }
 
-/* Notes what a step's finding answers, before the period has its bit. Denials in a period add up.
- */
+/* Records which alert the step's finding answers. `bit` is that finding's SW_FIGURE_BIT(), and must
+ * not have been added to the period yet. Several denials in one period cover all their alerts. */
 static void note_answered(struct follower *c, const struct sw_step_outline *s, uint32_t bit,
                           struct sw_case_period *period)
 {

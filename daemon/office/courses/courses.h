@@ -19,10 +19,11 @@ int32_t sw_week_of(sw_day day);
 /* Returns the Monday of a week. */
 sw_day sw_week_start(int32_t week);
 
-/* What a finding has answered. Both are indexes in sw_outlines.alerts, or SW_NONE. */
+/* Identifies the alert that a visit's finding answers. Both members are indexes in
+ * sw_outlines.alerts, or SW_NONE. */
 struct sw_answered {
     uint32_t alert;
-    uint32_t since; /* if it denies only what was new: the alert that was answered before */
+    uint32_t since; /* if the finding denies only a new alert: the alert answered before */
 };
 
 /* The events of one case within one month or week. */
@@ -32,7 +33,8 @@ struct sw_case_period {
     uint32_t figures; /* a set of SW_FIGURE_BIT(), up to SW_FIGURE_RELAPSED; may be empty */
     uint32_t alert;   /* the case's latest in sw_outlines.alerts by the period's end, or SW_NONE */
     uint32_t next;    /* the case's next period, or SW_NONE */
-    /* For each finding in `figures`, by its enum sw_figure minus SW_FIGURE_TRUE. */
+    /* The alert answered by each kind of finding (need, no risk, wrong record) that is set in
+     * `figures`. The index is the finding's enum sw_figure minus SW_FIGURE_TRUE. */
     struct sw_answered answered[SW_FIGURE_WRONG_RECORD - SW_FIGURE_TRUE + 1];
 };
 

@@ -15,7 +15,8 @@ static int period_of(const struct milestone_scan *r, int32_t month)
     return month - r->span.last + SW_THIS_MONTH;
 }
 
-/* Returns sw_milestone_row.further. */
+/* Returns the name of the alert's highest-scoring rule other than its main cause, or an empty
+ * string. */
 static struct sw_str further_cause(const struct sw_outlines *all, const struct sw_alert_outline *a)
 {
     const struct sw_cause_outline *largest = NULL;

@@ -108,7 +108,8 @@ static void read_data(const struct sw_step_row *row, struct sw_outline_record *r
     record->efforts = efforts_of(kind, row->data);
 }
 
-/* Adds the texts of an alert. `text` is its own data, and `evidence` that with the case's state. */
+/* Adds the texts of an alert. `text` is the JSON of its step, and `evidence` the JSON of the step
+ * that holds the case's level and causes, which may be the same. */
 static void add_alert_texts(struct sw_record_reader *r, struct sw_str text, struct sw_str evidence)
 {
     static const char *const keys[] = {"level", "level_label", "owner_role", "owner_role_label"};

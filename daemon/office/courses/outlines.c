@@ -96,8 +96,8 @@ static uint32_t cause_of(struct sw_outlines *all, const struct sw_alert_outline 
                : changed_rules(all, a, i == SW_NONE ? NULL : &alerts[i]);
 }
 
-/* Gives an alert the causes of the one before, and its own rule. It has stored none if it followed
- * from a person's step. */
+/* Copies the previous alert's causes to an alert that stored none, and adds the rule that raised
+ * it. An alert stores no causes if a person's step triggered it. */
 static void inherit_causes(struct sw_outlines *all, struct sw_alert_outline *a)
 {
     const struct sw_alert_outline *before =

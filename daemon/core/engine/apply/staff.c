@@ -208,7 +208,7 @@ static void report(struct sw_engine *e, const struct sw_staff_entry *was,
         sw_notice_queue_text(e, former, NOTICE_WITNESS, account_text(e, SW_STR("岗位有改动")));
 }
 
-/* Checks whether a cadre was on duty at the start of a shift before that shift was set. */
+/* Checks whether an older shift already had the cadre on duty at the start of the shift `s`. */
 static bool was_on_duty(const struct sw_registry *r, const struct sw_shift *s, uint32_t cadre)
 {
     uint32_t at = s->older;

@@ -143,7 +143,7 @@ enum sw_verdict sw_case_act_apply(struct sw_engine *e, const struct sw_envelope 
                          : name_household(e, index, &a, request.household);
         if (e->ctx.why != SW_ACCEPTED)
             return SW_VERDICT_REJECTED;
-        /* Whoever sends a reminder still waits for somebody to go, so the calls continue. */
+        /* A manual reminder does not acknowledge a red alert, so the escalation continues. */
         if (!sw_str_is(request.act, "opened") && !sw_str_is(request.act, "remind"))
             sw_ladder_acknowledge(e, index, a.by, NULL);
         sw_history_note(&e->registry.keys, request.key, sw_event_content(&e->registry, env));

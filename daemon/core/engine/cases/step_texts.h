@@ -41,8 +41,8 @@ static inline struct sw_str sw_step_alert_denial(enum sw_step kind, struct sw_st
     return sw_str(sw_str_ends(text, SW_STR("（信息有误）")) ? "wrong_record" : "not_true");
 }
 
-/* Returns the kind whose name heads a stored step. The denial of a new alert reads like any other.
- */
+/* Returns the kind of step to show for a stored one. The denial of a new alert is stored as
+ * STEP_ACKNOWLEDGED, but shown as STEP_NOT_TRUE. */
 static inline enum sw_step sw_step_heading(enum sw_step kind, struct sw_str text)
 {
     const bool denies = sw_str_starts(text, SW_STR(SW_DENIED_PREFIX)) ||

@@ -201,7 +201,8 @@ static void turn_off(struct evaluation *j, uint32_t rule, struct sw_hit *hit)
     /* A rollback has released the hit from its `clear`; see sw_release_undone_causes(). */
     const bool is_undone = hit->state == HIT_KEPT && r->keep == 0 && j->removal == REMOVAL_NONE;
     enum sw_removal gone = hit->state == HIT_CARRIED || is_undone ? REMOVAL_RULES : j->removal;
-    /* A newer statement has met `clear` without lowering the points. resumes() needs that day. */
+    /* True if a newer record has replaced an older one and satisfied the rule's `clear` condition
+     * without lowering the score. The hit then keeps its end date, for resumes(). */
     const bool is_outdated = gone == REMOVAL_REPLACED && r->clear != NULL && j->drop == 0;
     const bool was_denied = hit->state == HIT_DENIED;
     const bool may_stay = !is_moot(j, rule);
@@ -245,8 +246,8 @@ static bool resumes(struct evaluation *j, const struct sw_rule *r, const struct 
     if (j->removal != REMOVAL_RETRACTED || r->clear == NULL || hit->state != HIT_OFF ||
         hit->since == 0)
         return false;
-    /* A record that changed no points has ended nothing. A hit that was itself retracted, or lost
-     * its points with a record, needs further points. */
+    /* A retraction that raises the score may resume any hit. One that lowers it may resume only a
+     * hit with a recorded end date, and one that leaves it unchanged resumes none. */
     if (j->gain == 0 && (j->drop == 0 || hit->ended < hit->since))
         return false;
     /* A hit that a replaced statement has ended may have no day of its end. */

@@ -23,7 +23,8 @@ static void each(struct sw_engine *e, sw_review_visitor *visit, void *ctx)
     }
 }
 
-/* Returns what keeps one of the officers who could approve from doing so, or an empty string. */
+/* Returns sw_approver_hindrance() for the first eligible officer who has one, or an empty string.
+ */
 static struct sw_str hindrance_of(struct sw_engine *e, const struct sw_case *c)
 {
     const struct sw_role_list *roles = &sw_route_of(e, c)->owner;

@@ -32,7 +32,8 @@ void sw_staff_change_report(struct sw_engine *e, uint32_t subject, struct sw_str
 bool sw_act_has_changed_staff(const struct sw_engine *e);
 /* Checks whether a cadre has gained by a change of staff whose report still waits. */
 bool sw_has_unchecked_post(const struct sw_engine *e, uint32_t cadre);
-/* Returns a waiting report because of which two different people count as one, or NULL. */
+/* Returns the unreviewed report of a staff change that makes the two different cadres count as one
+ * person, or NULL. */
 const struct sw_review_item *sw_report_joining(const struct sw_engine *e, uint32_t a, uint32_t b);
 /* Returns the rows of a report in their order, and sets *n to their number. */
 const struct sw_reported_change *sw_changes_of(const struct sw_engine *e,

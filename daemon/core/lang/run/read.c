@@ -313,9 +313,9 @@ static void apply_ends(struct reading *g, const struct ending *e, const struct e
 
 /* ---- up_to() ------------------------------------------------------------------------------ */
 
-/* In S.up_to(T, field, key), a refund S repays earlier costs T, newest first, and counts as far as
- * those count today. It begins with the costs that have its own key, including those that have left
- * the windows but are at most this much older than the refund. */
+/* In S.up_to(T, field, key), a refund S is set against earlier costs T, newest first. Only the part
+ * that goes to costs within the query's windows is summed. Costs with the refund's own key come
+ * first, even outside the windows, if they are at most this many days older than the refund. */
 enum { REPAID_DAYS = 366 };
 
 /* Notes which costs are in the query's windows today, and when that changes. */
@@ -339,8 +339,9 @@ static bool has_same_key(const struct ending *e, const struct sw_cursor *c, cons
            sw_value_equal(c->field[e->key], cost->key);
 }
 
-/* Repays from *fen the costs of the query's step `k`: with `is_own` those that have the refund's
- * key, and otherwise all that count. Returns how much has gone to costs that count. */
+/* Sets the *fen that are left of a refund against the costs of the query's step `k`, and reduces
+ * both. With `is_own` it takes the costs that have the refund's key, and otherwise all within the
+ * windows. Returns the fen that went to costs within the windows. */
 static int64_t repay(struct reading *g, uint32_t k, const struct sw_cursor *c, bool is_own,
                      int64_t *fen)
 {

@@ -456,8 +456,8 @@ static void note_retractions(struct sw_uploads *all)
     }
 }
 
-/* Reports the emergencies that wait for a confirmation. A trial is not meant to get one, and nor is
- * the operator's dry run of a file. */
+/* Reports the emergencies in uploads that have stayed unconfirmed for too long. Skips trials and
+ * the operator's dry runs, which are not meant to be confirmed. */
 static void report_unconfirmed(struct sw_uploads *all)
 {
     for (struct sw_upload_job *job = all->first; job != NULL; job = job->next) {

@@ -173,13 +173,16 @@ static struct sw_str bare_summary(struct sw_upload_job *job, const struct sw_jso
     return sw_buf_move(&text, &job->arena);
 }
 
-/* Returns the length of `word` if `text` begins with it and it is longer than `most`, or `most`. */
+/* Returns the length of `word` if it is a prefix of `text` and longer than `most`. Otherwise
+ * returns `most`. */
 static size_t longer_start(size_t most, struct sw_str text, struct sw_str word)
 {
     return word.n > most && sw_str_starts(text, word) ? word.n : most;
 }
 
-/* Returns the length of the office word, sign, layout or place at the start of a text, or 0. */
+/* Returns the length in bytes of the longest prefix of `text` that cannot identify a person: a
+ * common word of file names, punctuation, the layout's name or a place name. Returns 0 if there is
+ * none. */
 static size_t public_start(const struct sw_registry *r, struct sw_str layout, struct sw_str text)
 {
     static const char *const words[] = {

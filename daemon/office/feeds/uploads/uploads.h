@@ -122,7 +122,7 @@ struct sw_upload_job {
     size_t parser_refused_bytes; /* how much of `refused` comes from the dry run */
     sw_time not_before;          /* no attempt to store the rows is made before this time */
     struct sw_str waiting;       /* why the last attempt to store the rows was put off */
-    struct sw_str emergency;     /* the preview's first event that is one, until it is reported */
+    struct sw_str emergency;     /* the first emergency event in the file, until it is reported */
     /* the record waits to be saved; an earlier state of it is being written now */
     bool has_changed, is_being_saved;
 };

@@ -58,8 +58,8 @@
     " FROM step later WHERE step.kind IN ('risen', 'cause') AND later.id = step.id + 1"            \
     " AND later.number = step.number AND later.kind = 'not_sent'"
 
-/* Selects the step that holds the case's state and causes for the alert in `step`. That is the
- * first of their input and instant, so there is none if the alert is that itself. */
+/* Selects the earlier step that holds the case's state and causes for the alert in `step`. Only the
+ * first step of an input stores those, so the result is empty if the alert is that first step. */
 #define EVIDENCE_STEP                                                                              \
     " FROM step earlier WHERE step.kind IN ('raised', 'risen', 'cause')"                           \
     " AND earlier.number = step.number AND earlier.id < step.id AND earlier.seq = step.seq"        \

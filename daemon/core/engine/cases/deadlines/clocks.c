@@ -289,8 +289,8 @@ static void start_after_backfill(struct sw_engine *e, uint32_t index)
     const bool awaits_visit = sw_visit_owed_since(c) != 0;
 
     sw_duties_reset(e, index);
-    /* A case that was answered during the backfill asks for no visit, which would make it stay
-     * serious. */
+    /* Ordering a visit normally records a case as serious. A case that was answered during the
+     * backfill gets no such order, so record it here. */
     if (sw_level_is_serious(e, c->level) && !e->rules->workflow->state[c->state].cleared)
         sw_case_edit(e, index)->peak_level = sw_case_gravity(c);
     /* The step waits for the first message too, so hold it before a visit is added beside it. */

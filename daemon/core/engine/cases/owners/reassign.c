@@ -118,8 +118,8 @@ static void note_change(struct sw_engine *e, uint32_t index, const struct sw_cas
         note_stand_in(e, index, now);
 }
 
-/* Schedules the texts to the case's new people. They wait for further changes of staff, but those
- * of an unanswered red alert only as long as any red text waits for others. */
+/* Schedules the messages to the staff who have taken over a case. The delay lets further changes of
+ * staff share them. An unanswered red alert waits only for the bundling of red texts. */
 static void hand_over_soon(struct sw_engine *e, const struct sw_case *c)
 {
     const bool is_red = sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);

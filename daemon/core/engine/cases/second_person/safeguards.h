@@ -20,8 +20,9 @@ enum sw_move_effect sw_move_effect(const struct sw_engine *e, const struct sw_ca
 /* Returns a refusal if the step at which the case stands needs another person than this cadre. */
 struct sw_str sw_approver_refusal(const struct sw_engine *e, const struct sw_case *c,
                                   uint32_t cadre);
-/* Returns the reason and its remedy if only an unchecked change of staff makes the cadre the same
- * person as an earlier one at this step. Otherwise returns an empty string. */
+/* Returns an explanation for the user if the cadre may not approve only because an unreviewed
+ * change of staff makes the cadre count as the proposer or an earlier approver. Otherwise returns
+ * an empty string. */
 struct sw_str sw_approver_hindrance(struct sw_engine *e, const struct sw_case *c, uint32_t cadre);
 /* Checks whether the case waits for an approval or confirmation that no person is left to give. */
 bool sw_case_lacks_approver(const struct sw_engine *e, const struct sw_case *c);

@@ -89,8 +89,8 @@ static bool select_step(struct sw_engine *e, struct sw_notice *n, const void *ct
     return n == ctx || (sw_is_unacknowledged(e, n->index) && sw_quiet_until(e, n, e->now) == 0);
 }
 
-/* Makes up for the reminders of an outage, which the steps in `b` have replaced. Their text is sure
- * to name only the first case. */
+/* Queues again the overdue reminders that were missed in an outage and then replaced by the ladder
+ * steps in `b`. The steps' shared text may name only the first case. */
 static void remind_of_others(struct sw_engine *e, const struct sw_notice_bundle *b)
 {
     for (size_t i = 1; i < b->n; i++) {

@@ -189,7 +189,8 @@ static void add_rows(struct selecting *s)
     }
 }
 
-/* Adds an entry that the list has ended, unless a stop had said so before or a grant followed. */
+/* Selects an entry that a department's list has dropped. Skips it if an event has already reported
+ * that the benefit stopped, or a later one has granted it again. */
 static void add_ending(struct selecting *s, struct sw_ending *ending)
 {
     const struct sw_stream *st = s->stream;

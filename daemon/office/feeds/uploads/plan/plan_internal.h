@@ -105,7 +105,7 @@ void sw_plan_search_list(struct sw_table_plan *plan, struct sw_engine *view,
 /* Adds to plan->closings a `list.whole` event for each payer's list and each area that it covers.
  */
 void sw_plan_declare_whole(struct sw_table_plan *plan, struct sw_engine *view);
-/* Notes a household's row whose size was counted. Ignores other rows. */
+/* Notes a household's row that has a size, whether counted or stated. Ignores other rows. */
 void sw_plan_note_size(struct sw_table_plan *plan, struct sw_engine *view,
                        const struct sw_envelope *env);
 /* Notes the first row of the person with this id, if it moves the person out of a household. */

@@ -143,9 +143,9 @@ static uint32_t size_before_moves(const struct sw_plan_size *size, const struct 
                                                                                 : 0;
 }
 
-/* Returns a row of one person for a household whose size the files do not count. If they omit the
- * household, the row keeps its income per head. An imported event lists its household again, so the
- * row repeats the end of a dropped one. */
+/* Builds the row that resize() scales for a household whose size the files do not count. It has the
+ * size 1 and, if the files omit the household, its income per head. It marks a dropped household as
+ * ended, because importing the row would otherwise bring it back. */
 static struct sw_str bare_row(struct sw_table_plan *plan, struct sw_engine *view,
                               uint32_t household, const struct sw_facts *all)
 {
@@ -206,7 +206,7 @@ void sw_plan_correct_size(struct sw_table_plan *plan, struct sw_engine *view, ui
 {
     const struct sw_plan_size *size = &plan->size.at[household];
     const struct sw_str id = sw_household_id(view, household);
-    /* It has to outdate the closing events of the earlier parts. */
+    /* The event must be no older than the size corrections of the list's earlier parts. */
     const sw_time time = size->time > plan->moved_at ? size->time : plan->moved_at;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
