@@ -324,22 +324,29 @@ bool sw_row_was_superseded(const struct row *r)
     return false;
 }
 
-/* Checks whether a file's row is older than the version with this index. A subscription's row is
- * always current. */
-static bool is_older_than(const struct row *r, uint32_t index)
+/* Compares the age of a file's row with that of the version with this index. A subscription's row
+ * is always current. */
+static enum sw_message_order order_against(const struct row *r, uint32_t index)
 {
     const struct sw_row_version *v = sw_version_at(r->e, index);
     const sw_time stated = r->place.stated * SW_SECOND;
     const sw_day day = sw_local_day(r->e, v->stated * SW_SECOND);
-    enum sw_message_order order;
 
     if (r->origin != ROW_OF_FILE || (r->place.is_dated && r->place.stated > v->stated))
-        return false;
+        return SW_MESSAGE_NEWER;
     if (r->place.is_dated && v->is_dated && r->place.stated < v->stated &&
         stated != sw_zone_midnight(r->e->rules->schema->zone, day))
-        return true;
-    order = sw_message_order(r, index);
-    return order == SW_MESSAGE_UNORDERED ? sw_row_was_superseded(r) : order == SW_MESSAGE_OLDER;
+        return SW_MESSAGE_OLDER;
+    if (sw_row_is_message(r))
+        return sw_message_order(r, index);
+    return sw_row_was_superseded(r) ? SW_MESSAGE_OLDER : SW_MESSAGE_NEWER;
+}
+
+static bool is_older_than(const struct row *r, uint32_t index)
+{
+    const enum sw_message_order order = order_against(r, index);
+
+    return order == SW_MESSAGE_OLDER || order == SW_MESSAGE_RETURNING;
 }
 
 bool sw_row_is_outdated(const struct row *r)
@@ -395,16 +402,22 @@ static void remark(const struct row *r, enum sw_row_remark what)
 }
 
 /* Leaves the row out if it is older than the version with this index, and then returns true. Good
- * news that may be older is refused. */
+ * news that may be older is refused, and so is a message that may be a repeat. */
 static bool skip_if_older(struct row *r, uint32_t index, bool is_worse)
 {
-    if (!is_worse && !r->place.is_dated && sw_message_order(r, index) == SW_MESSAGE_DOUBTFUL) {
+    const enum sw_message_order order = order_against(r, index);
+
+    if (order == SW_MESSAGE_RETURNING) {
+        sw_message_refuse_return(r);
+        return true;
+    }
+    if (!is_worse && !r->place.is_dated && order == SW_MESSAGE_DOUBTFUL) {
         r->plan.conflict =
             _("this message would lower or remove a record that has a higher sequence number; if "
               "it is newer, send it again with a higher one, or give the layout stated:");
         return true;
     }
-    if (!is_older_than(r, index))
+    if (order != SW_MESSAGE_OLDER)
         return false;
     /* One account could otherwise hide a department's bill behind a small one with a later date. */
     if (is_worse && r->place.is_of_department && !sw_version_at(r->e, index)->is_of_department &&

@@ -117,16 +117,18 @@ void sw_capture_plan_note(struct row *r);
 /* ---- capture/messages.c ------------------------------------------------------------------- */
 
 enum sw_message_order {
-    SW_MESSAGE_UNORDERED,
     SW_MESSAGE_OLDER,
     SW_MESSAGE_NEWER,
-    SW_MESSAGE_DOUBTFUL
+    SW_MESSAGE_DOUBTFUL,
+    SW_MESSAGE_RETURNING /* it says what a superseded version said, and nothing shows its age */
 };
 
 /* Checks whether the row is from a department's own message, which comes without a table. */
 bool sw_row_is_message(const struct row *r);
 /* Compares such a row with the version with this index, by sequence number and arrival. */
 enum sw_message_order sw_message_order(const struct row *r, uint32_t index);
+/* Refuses a message whose order is SW_MESSAGE_RETURNING, so that a person decides on it. */
+void sw_message_refuse_return(struct row *r);
 /* Checks whether the row is older than a cancellation that has come first, and had only its key. */
 bool sw_message_is_cancelled_ahead(const struct row *r);
 /* Plans an SW_ROW_CHANGED event that is no captured change, but a message's cancellation. */

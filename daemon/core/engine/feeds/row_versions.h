@@ -50,6 +50,7 @@ struct sw_row_plan {
     size_t n;
     bool is_unregistered; /* the row is about a stranger, and too slight to be stored */
     const char *conflict; /* why the row is refused, or NULL */
+    bool is_superseded;   /* it is refused because it says what an earlier version said */
     /* The key of a stored version that the row stands for without an event, and of one that it
      * would have reversed, or 0. The row's file holds these (holds.h). */
     uint64_t held, held_reversal;

@@ -129,7 +129,8 @@ enum stage_result sw_entrance_apply_row(struct incoming *in)
 
     in->is_unregistered = plan.is_unregistered;
     if (plan.conflict != NULL)
-        return sw_incoming_reject(in, SW_REFUSED_CONFLICT, plan.conflict);
+        return sw_incoming_reject(
+            in, plan.is_superseded ? SW_REFUSED_SUPERSEDED : SW_REFUSED_CONFLICT, plan.conflict);
     in->verdict = SW_VERDICT_DUPLICATE;
     for (size_t i = 0; i < plan.n && in->verdict != SW_VERDICT_REJECTED; i++) {
         struct sw_refused outcome = {.why = SW_ACCEPTED};

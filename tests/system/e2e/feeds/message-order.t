@@ -58,7 +58,26 @@ layout pharmacy '{}' '[paid, own]'
 shouwang rules reload >>setup.log 2>&1
 for feed in clinic pharmacy; do shouwang event retry --feed $feed >>setup.log 2>&1; done
 is "$(costs 13 14 15)" "7500 7600 7700" "a retried message keeps its place in the order of arrival"
-is "$(costs 16)" 0 "a short cancellation needs no number, and a repeat does not undo it"
+is "$(costs 16)" 0 "a short cancellation needs no number, and neither a repeat nor a retry of all undoes it"
+
+# ---- unnumbered messages that go back to earlier contents ----------------------------------------
+doubts() { items event rejected --for superseded | jq -r .number; }
+take_doubts() { for number in $(doubts); do shouwang event retry "$number" >>setup.log 2>&1; done; }
+take_doubts
+is "$(costs 16) $(doubts)" "300 " "a cancelled bill that has come again counts when it is retried by its number"
+like "$(void 0 N | send pharmacy) $(costs 16)" "1 refused 300" "its second cancellation is listed too"
+take_doubts
+is "$(costs 16)" 0 "and is taken likewise"
+like "$({ bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy) $(costs 15)" "1 known already, 1 refused 7700" \
+    "of two versions that are sent again, the older is listed"
+bill 0 M 15 8800 | send pharmacy >/dev/null
+take_doubts
+is "$(costs 15) $(doubts)" "8800 " "its retry undoes no later correction"
+bill 0 M 15 10 | send pharmacy >/dev/null
+take_doubts
+stop_daemon KILL 2>/dev/null
+start_daemon >/dev/null
+like "$(bill 0 M 15 10 | send pharmacy) $(costs 15)" "1 known already, 0 refused 10" "an amount that has gone back is the current one"
 
 # ---- refunds that are sent again with other values -----------------------------------------------
 layout clinic '{sequence: n}'

@@ -3,8 +3,12 @@
  *
  * Such a message has no place in a log, but may have its sender's sequence number. A lower number
  * may be late, or the counter may have begun again. A number that is far lower means the second,
- * and one that follows within the hour the first. Anything else is a doubt. */
+ * and one that follows within the hour the first. Anything else is a doubt.
+ *
+ * Without a number, a message that goes back to earlier contents looks just like one that is sent
+ * again. It is refused and listed, and counts when a person retries it. */
 #include "base/text/i18n.h"
+#include "base/text/number.h"
 #include "core/engine/feeds/row_plan_internal.h"
 
 enum { RESTART_DISTANCE = 100 };
@@ -42,14 +46,13 @@ static bool is_repeat(const struct row *r)
 enum sw_message_order sw_message_order(const struct row *r, uint32_t index)
 {
     const struct sw_row_arrival *own = &r->place.sent, *stored = &sw_version_at(r->e, index)->sent;
+    const bool is_retried = sw_json_get(r->env.whole, SW_ROW_ARRIVED) != NULL;
 
-    if (!sw_row_is_message(r))
-        return SW_MESSAGE_UNORDERED;
-    if (sw_json_get(r->env.whole, SW_ROW_ARRIVED) != NULL && own->arrived < stored->arrived)
+    if (is_retried && own->arrived < stored->arrived)
         return SW_MESSAGE_OLDER;
     if (own->number == 0 || stored->number == 0 || own->counter != stored->counter ||
         own->number == stored->number)
-        return SW_MESSAGE_UNORDERED;
+        return !is_retried && sw_row_was_superseded(r) ? SW_MESSAGE_RETURNING : SW_MESSAGE_NEWER;
     if (own->number > stored->number)
         return is_repeat(r) ? SW_MESSAGE_OLDER : SW_MESSAGE_NEWER;
     if (sw_row_was_superseded(r))
@@ -57,6 +60,25 @@ enum sw_message_order sw_message_order(const struct row *r, uint32_t index)
     if (own->number <= stored->number / 2 && stored->number - own->number > RESTART_DISTANCE)
         return SW_MESSAGE_NEWER;
     return r->now - stored->arrived < LATE_WITHIN ? SW_MESSAGE_OLDER : SW_MESSAGE_DOUBTFUL;
+}
+
+void sw_message_refuse_return(struct row *r)
+{
+    char day[SW_DATE_SIZE], yuan[SW_FEN_SIZE];
+    struct sw_str which = SW_STR("");
+    int64_t fen;
+
+    if (r->ev.has_data && sw_event_amount(&r->ev, &fen))
+        which = sw_arena_printf(r->arena, _(" (%s, %s yuan)"), sw_date_format(r->ev.day, day),
+                                sw_fen_format(fen, yuan));
+    r->plan.is_superseded = true;
+    r->plan.conflict =
+        sw_arena_printf(r->arena,
+                        _("this message%.*s has come before, and a later one has changed its "
+                          "record; it counts only if the county retries it by its number. With "
+                          "stated: or sequence: in the layout, the newer message wins"),
+                        SW_STR_ARG(which))
+            .p;
 }
 
 bool sw_message_is_cancelled_ahead(const struct row *r)
