@@ -348,20 +348,29 @@ bool sw_clock_pause(struct sw_engine *e, uint32_t index, sw_time until)
     return true;
 }
 
-/* Sends a reminder to the person who handles the case, at the request of the cadre `by`. Returns
+/* Returns the person who has to check the denial of a new red alert, or SW_NONE. */
+static uint32_t second_person(const struct sw_engine *e, const struct sw_case *c)
+{
+    return c->denied_by == SW_NONE ? SW_NONE : sw_nearest_other(e, c, OF_TOWNSHIP, c->denied_by);
+}
+
+/* Sends a reminder to the person for whom the case waits, at the request of the cadre `by`. Returns
  * SW_REFUSED_CONFLICT if the case has no such person or no running deadline, or if informants are
  * still being asked. */
 static enum sw_refusal remind_by_hand(struct sw_engine *e, uint32_t index, struct sw_str by)
 {
     const struct sw_case *c = &e->cases->at[index];
+    const uint32_t second = second_person(e, c);
+    const uint32_t who = second != SW_NONE ? second : c->acting;
 
-    if (c->acting == SW_NONE || sw_clock_due(c) == 0 || sw_case_is_asking(e, c)) {
+    if (who == SW_NONE || sw_clock_due(c) == 0 || sw_case_is_asking(e, c)) {
         sw_fail(e->ctx.err, SW_EINVALID, _("this case waits for no owner who could be reminded"));
         return SW_REFUSED_CONFLICT;
     }
-    sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, c->acting);
+    sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, who);
     e->cases->requests.at[e->cases->requests.n - 1].by_hand = true;
-    sw_step_by(e, index, STEP_REMINDED, by, SW_STR("提醒责任人"));
+    sw_step_by(e, index, STEP_REMINDED, by,
+               sw_str(second != SW_NONE ? "提醒复核的人" : "提醒责任人"));
     return SW_ACCEPTED;
 }
 
@@ -435,12 +444,6 @@ static void remind_visitor(struct sw_engine *e, uint32_t index)
 
     if (visitor != SW_NONE && !sw_is_same_person(e, visitor, c->acting))
         sw_case_request_notice(e, index, NOTICE_REMIND, NOTIFY_CADRE, visitor);
-}
-
-/* Returns the person who has to check the denial of a new red alert, or SW_NONE. */
-static uint32_t second_person(const struct sw_engine *e, const struct sw_case *c)
-{
-    return c->denied_by == SW_NONE ? SW_NONE : sw_nearest_other(e, c, OF_TOWNSHIP, c->denied_by);
 }
 
 static void remind(struct sw_engine *e, uint32_t index, enum sw_duty_kind kind, int32_t percent)
