@@ -213,6 +213,12 @@ static inline bool sw_case_is_unanswered(const struct sw_engine *e, const struct
     return sw_case_waits(e, c) || sw_case_has_new_alert(e, c);
 }
 
+/* Checks whether the case is red and unanswered. */
+static inline bool sw_case_is_unanswered_red(const struct sw_engine *e, const struct sw_case *c)
+{
+    return sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);
+}
+
 /* Checks whether people have closed the case because its records are wrong. */
 static inline bool sw_case_is_denied(const struct sw_case *c)
 {

@@ -72,8 +72,7 @@ bool sw_is_bundled_red(const struct sw_engine *e, const struct sw_notice *n)
 
     return c != NULL && (n->to & TEAM_BIT) == 0 && sw_reports_causes(n->kind) &&
            !sw_is_preliminary(n->kind) && e->rules->sending.group_minutes > 0 &&
-           !sw_is_area(c->subject) && sw_level_is_urgent(e, c->level) &&
-           sw_case_is_unanswered(e, c);
+           !sw_is_area(c->subject) && sw_case_is_unanswered_red(e, c);
 }
 
 /* Checks whether the notice `n` may share one message with the notice `ctx`, and sets *key so that

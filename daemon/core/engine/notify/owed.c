@@ -118,7 +118,7 @@ static void queue_handovers(struct sw_engine *e, struct sw_due *t, size_t n)
 
         if (i > 0 && t[i].when >> 8 != t[i - 1].when >> 8)
             n_new = 0;
-        if (quiet != 0 && !(sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c))) {
+        if (quiet != 0 && !sw_case_is_unanswered_red(e, c)) {
             sw_handover_at(e, quiet);
         } else if (sw_duties_are_held(c) && ++n_new > NEW_A_DAY) {
             sw_handover_at(e, sw_digest_at(e));

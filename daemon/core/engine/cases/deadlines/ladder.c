@@ -272,7 +272,7 @@ bool sw_is_unacknowledged(const struct sw_engine *e, uint32_t index)
     const struct sw_case *c = sw_case_at(e, index);
 
     return c->ladder.raised != 0 && c->ladder.acknowledged == 0 && c->closed == SW_DAY_NEVER &&
-           sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);
+           sw_case_is_unanswered_red(e, c);
 }
 
 static bool is_climbing(const struct sw_ladder *l)

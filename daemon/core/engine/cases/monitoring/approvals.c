@@ -15,15 +15,32 @@ static bool is_in_village(const struct sw_workflow_state *st)
     return (st->role == ROLE_CADRE || st->role == ROLE_TEAM) && !st->decides;
 }
 
+/* The people who may not approve in a state: the proposer first, and then the approver of each
+ * step. One who is no obstacle is SW_NONE. */
+struct earlier {
+    uint32_t at[1 + WORKFLOW_APPROVALS];
+};
+
+static struct earlier earlier_people(const struct sw_case *c, const struct sw_workflow_state *st)
+{
+    struct earlier people = {{is_in_village(st) ? SW_NONE : c->proposer}};
+
+    for (int step = 1; step <= WORKFLOW_APPROVALS; step++)
+        people.at[step] =
+            st->approval == 0 || step == st->approval ? SW_NONE : c->approver[step - 1];
+    return people;
+}
+
 /* Returns a refusal if the cadre's earlier part in the case rules out an approval in state `st`. */
 static struct sw_str earlier_part(const struct sw_engine *e, const struct sw_case *c,
                                   const struct sw_workflow_state *st, uint32_t cadre)
 {
-    if (!is_in_village(st) && sw_counts_as_one(e, cadre, c->proposer))
-        return SW_STR("不能由提出的人自己同意");
-    for (uint8_t i = 0; i < WORKFLOW_APPROVALS && st->approval > 0; i++) {
-        if (i + 1 != st->approval && sw_counts_as_one(e, cadre, c->approver[i]))
-            return SW_STR("您已同意过前面一步，这一步要换一个人");
+    const struct earlier earlier = earlier_people(c, st);
+
+    for (size_t i = 0; i < SW_COUNTOF(earlier.at); i++) {
+        if (sw_counts_as_one(e, cadre, earlier.at[i]))
+            return sw_str(i == 0 ? "不能由提出的人自己同意"
+                                 : "您已同意过前面一步，这一步要换一个人");
     }
     return SW_STR("");
 }
@@ -68,18 +85,15 @@ struct sw_str sw_approver_refusal(const struct sw_engine *e, const struct sw_cas
 
 struct sw_str sw_approver_hindrance(struct sw_engine *e, const struct sw_case *c, uint32_t cadre)
 {
-    const struct sw_workflow_state *st = &e->rules->workflow->state[c->state];
-    uint32_t earlier[WORKFLOW_APPROVALS + 1] = {is_in_village(st) ? SW_NONE : c->proposer};
+    const struct earlier earlier = earlier_people(c, &e->rules->workflow->state[c->state]);
     struct sw_str text = SW_STR("");
 
     if (sw_approver_refusal(e, c, cadre).n == 0)
         return text;
-    for (int i = 0; i < WORKFLOW_APPROVALS; i++)
-        earlier[i + 1] = st->approval == 0 || i + 1 == st->approval ? SW_NONE : c->approver[i];
-    for (size_t i = 0; i < SW_COUNTOF(earlier); i++) {
-        const struct sw_review_item *report = sw_report_joining(e, cadre, earlier[i]);
+    for (size_t i = 0; i < SW_COUNTOF(earlier.at); i++) {
+        const struct sw_review_item *report = sw_report_joining(e, cadre, earlier.at[i]);
 
-        if (report == NULL && sw_counts_as_one(e, cadre, earlier[i]))
+        if (report == NULL && sw_counts_as_one(e, cadre, earlier.at[i]))
             return SW_STR("");
         if (report != NULL)
             text = sw_arena_printf(
@@ -87,7 +101,7 @@ struct sw_str sw_approver_hindrance(struct sw_engine *e, const struct sw_case *c
                 "重要改动通报（待办%u）还没有核对，%.*s和前面经办的%.*s暂时算同一个人，不能同意。"
                 "请另一位专干在那条通报上点“核对过了”",
                 report->number, SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, cadre), &e->arena)),
-                SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, earlier[i]), &e->arena)));
+                SW_STR_ARG(sw_account_label(e, sw_cadre_id(e, earlier.at[i]), &e->arena)));
     }
     return text;
 }

@@ -122,7 +122,7 @@ static void note_change(struct sw_engine *e, uint32_t index, const struct sw_cas
  * staff share them. An unanswered red alert waits only for the bundling of red texts. */
 static void hand_over_soon(struct sw_engine *e, const struct sw_case *c)
 {
-    const bool is_red = sw_level_is_urgent(e, c->level) && sw_case_is_unanswered(e, c);
+    const bool is_red = sw_case_is_unanswered_red(e, c);
 
     sw_handover_at(
         e, e->now + (is_red ? e->rules->sending.group_red_seconds * SW_SECOND : HANDOVER_DELAY));
