@@ -81,24 +81,6 @@ await test('a page of rejected events is dropped at once, and the refused rows s
   assert.deepEqual(complaints, []);
 });
 
-await test('a message that goes back to earlier contents is taken in its row, and nothing else can be', async () => {
-  county.write('rules/feeds/医院.yaml', 'feed: 县医院\nevent: medical.bill\nmessages: {}\nsubject: {person: who}\ntime: day\nkey: [no]\nfields: {self_paid: {header: paid}}\n');
-  await county.tool('rules', 'reload');
-  const day = new Date(county.now * 1000).toISOString().slice(0, 10);
-  county.write('his.jsonl', [61234, 6, 61234, '很多'].map(paid => JSON.stringify({ no: 'S1', who: 'P1030', day, paid })).join('\n'));
-  await county.tool('event', 'publish', '--feed', '县医院', `${county.work}/his.jsonl`).catch(() => 'two are rejected');
-  const stored = () => county.sql('select count(*) from event where body like \'%"self_paid":61234%\'');
-  const numbers = [Number(county.sql('select max(id) from rejected'))];
-  assert.equal((await county.ask(clerk, '/api/v1/event/retry', { numbers })).json.unfit_count, 1);
-  assert.equal(stored(), '1');
-  await open('differences?kind=rejected_event');
-  await inspect(page, 'differences-superseded', [360, 1440]);
-  await tap(row('和更正以前的一样'), '是改回去了，收下');
-  await sees(page, '已收下');
-  assert.equal(stored(), '2');
-  assert.equal(await page.getByText('是改回去了，收下').count(), 0);
-});
-
 await test('a person on a list who matches nobody has the name and place that the file gives', async () => {
   county.write('低保人员查询.csv', '乡镇,村,户主姓名,姓名,身份证号,低保证号\n大溪镇,石桥村,司马春,司马秋,610999196604120022,D1\n');
   county.write('低保家庭查询.csv', '户主姓名,身份证号,低保证号\n上官冬,610999195807070059,D2\n');

@@ -1,7 +1,7 @@
 // Tests the questions that a department's rows raise, as a clerk answers them in the browser.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { browser, sees, tap, visit } from './browser.js';
+import { browser, inspect, sees, tap, visit } from './browser.js';
 import { County, top } from './county.js';
 import { done, test } from './tap.js';
 
@@ -39,6 +39,21 @@ await test('clerk: say that two tables have one stay', async () => {
   await tap(row, '是同一笔，去掉前一笔');
   await row.waitFor({ state: 'detached' });
   assert.match(await county.tool('explain', '5700000101', '--rule', 'hospital_bills'), /\b4300\b/);
+});
+
+await test('clerk: say that a bill has changed back, which another officer checks if it lowers a level', async () => {
+  county.write('rules/feeds/医院.yaml', 'feed: 县医院\nevent: medical.bill\nmessages: {}\nsubject: {idno: who}\ntime: day\nkey: [no]\nfields: {self_paid: {header: paid}}\n');
+  await county.tool('rules', 'reload');
+  county.write('bills.jsonl', [61, 61234, 61].map(paid => JSON.stringify({ no: 'S1', who: LUO, day: '2026-10-10', paid })).join('\n'));
+  await county.tool('event', 'publish', '--feed', '县医院', `${county.work}/bills.jsonl`);
+  await page.goto('/workbench#todo?kind=changed_back');
+  const row = page.getByRole('row').filter({ hasText: '罗长贵在2026-10-10的医疗费结算61元' });
+  await sees(row, '61234元');
+  await inspect(page, 'changed-back', [360, 1440]);
+  await tap(row, '不是重发，按这次报的算');
+  await row.waitFor({ state: 'detached' });
+  assert.match(await county.tool('explain', '5700000101', '--rule', 'hospital_bills'), /\b4361\b/);
+  assert.match(county.sql('select group_concat(what) from reported_change'), /降级/);
 });
 
 await browser.close();

@@ -6,6 +6,7 @@
  * A second county gets bills that share a number, and partial refunds. A third gets the changes as
  * a hospital's own messages, and a fourth as captured changes that are all dated to one second. */
 #include "core/engine/feeds/row_versions.h"
+#include "core/engine/review.h"
 #include "office/feeds/uploads/absence.h"
 #include "office/tables/tables.h"
 #include "simulation.h"
@@ -325,11 +326,21 @@ static void play_refunds(struct checker *c, struct trial *t)
 
 /* ---- a department's own messages ----------------------------------------------------------- */
 
-/* The layout for the messages of write_message(). */
-static const char own_layout[] =
-    "{feed: his, event: medical.bill, messages: {each: bills, sequence: seq}, stated: sent,"
-    " subject: {idno: patient.id}, time: day, key: [no], cancelled: [{header: void, is: '1'}],"
-    " fields: {self_paid: {header: fen, unit: fen}}}";
+/* What the layout knows about the order of messages. */
+enum ordering { BY_TIME_AND_NUMBER, BY_NUMBER, BY_NOTHING, ORDERINGS };
+
+/* Returns a layout for the messages of write_message(). */
+static const char *own_layout(struct trial *t, enum ordering ordering)
+{
+    return sw_arena_printf(&t->arena,
+                           "{feed: his, event: medical.bill, messages: {each: bills%s}, %s"
+                           "subject: {idno: patient.id}, time: day, key: [no],"
+                           " cancelled: [{header: void, is: '1'}],"
+                           " fields: {self_paid: {header: fen, unit: fen}}}",
+                           ordering == BY_NOTHING ? "" : ", sequence: seq",
+                           ordering == BY_TIME_AND_NUMBER ? "stated: sent, " : "")
+        .p;
+}
 
 /* Returns the rules of `p` with a layout of the feed `his`. */
 static struct sw_ruleset *rules_with_layout(const struct play *p, const char *layout)
@@ -381,24 +392,82 @@ static enum sw_ack_kind send_message(struct trial *t, struct sw_str message)
     return t->county.ack.kind;
 }
 
-/* Sends each round's changes in one message. Old messages come again, and one fits no layout. */
-static void play_messages(struct checker *c, struct trial *t)
+/* The numbers of the open questions whether a record has changed back. */
+struct questions {
+    uint32_t number[ROWS];
+    size_t n;
+};
+
+static void note_question(void *ctx, const struct sw_review_item *item)
+{
+    struct questions *q = ctx;
+
+    if (strcmp(item->kind, "changed_back") != 0)
+        return;
+    SW_ASSERT(q->n < ROWS);
+    q->number[q->n++] = item->number;
+}
+
+/* Lets the county's officer approve or decline all those questions, and returns their number. */
+static size_t answer_questions(struct checker *c, struct trial *t, const char *answer)
+{
+    const struct sw_engine *e = sw_service_engine(t->county.service);
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    struct questions q = {};
+
+    sw_review_each(view, note_question, &q);
+    sw_view_close(view);
+    for (size_t i = 0; i < q.n; i++)
+        PLAY(t, "event review.%s review/%u by=X1 reason=问过医院", answer, q.number[i]);
+    for (size_t i = 0; sw_review_kind_at(i) != NULL; i++)
+        c->applied[INVARIANTS + i] +=
+            strcmp(sw_review_kind_at(i)->name, "changed_back") == 0 ? q.n : 0;
+    return q.n;
+}
+
+/* Returns a message with all rows, some of them changed for the moment. It is to arrive late. */
+static struct sw_str write_late_message(struct trial *t, unsigned number)
+{
+    struct bill kept[ROWS];
+    struct sw_str message;
+
+    memcpy(kept, t->table, sizeof(kept));
+    for (unsigned n = 0; n < 3; n++)
+        change_row(t, &t->table[draw(t, ROWS)], false);
+    message = write_message(t, (struct bill[ROWS]){}, number, "fen");
+    memcpy(t->table, kept, sizeof(kept));
+    return message;
+}
+
+/* Sends each round's changes in one message. Old messages come again, some come late, and one fits
+ * no layout. An officer answers truthfully whatever the layout leaves open. */
+static void play_messages(struct checker *c, struct trial *t, enum ordering ordering)
 {
     struct bill before[ROWS] = {0};
     struct sw_str sent[FILES];
 
+    PLAY(t, "cadre X1 name=秦主任 phone=13800138077");
+    PLAY(t, "team TX name=县专班 leader=X1 role=county");
+    PLAY(t, "assignment AX area=610999000000 team=TX");
     for (unsigned row = 0; row < ROWS; row++)
         t->table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
     if (send_message(t, write_message(t, before, 1, "cents")) != SW_ACK_REFUSED)
         violated(c, INV_CHANGING_ROWS, "a message without its amounts was taken");
     for (unsigned round = 0; round < FILES && c->invariant == NULL; round++) {
+        const bool has_late = ordering != BY_NOTHING && draw(t, 3) == 0;
+        const struct sw_str late = has_late ? write_late_message(t, 2 * round + 2) : SW_STR("");
+
         PLAY(t, "pass 5m");
-        sent[round] = write_message(t, before, round + 2, "fen");
+        sent[round] =
+            write_message(t, has_late ? (struct bill[ROWS]){} : before, 2 * round + 3, "fen");
         if (send_message(t, sent[round]) == SW_ACK_REFUSED)
             violated(c, INV_CHANGING_ROWS, "a message was refused: %s", t->county.ack_text);
+        if (answer_questions(c, t, "approve") > 0 && ordering != BY_NOTHING)
+            violated(c, INV_CHANGING_ROWS, "a person was asked about the newest message");
         compare(c, t, true);
         PLAY(t, "%s", draw(t, 4) == 0 ? "crash" : "pass 5m");
-        (void)send_message(t, sent[draw(t, round + 1)]);
+        (void)send_message(t, has_late ? late : sent[draw(t, round + 1)]);
+        (void)answer_questions(c, t, "decline");
         compare(c, t, true);
         memcpy(before, t->table, sizeof(before));
         for (unsigned n = 0; n < 3; n++)
@@ -517,6 +586,7 @@ static void open_county(struct trial *t, struct play *p, const char *name, struc
 bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
 {
     const enum cdc_format format = CDC_DEBEZIUM + seed % 3;
+    const enum ordering ordering = seed / 3 % ORDERINGS;
     struct trial t = {.random = {seed}};
     struct sw_diag diag = {0};
 
@@ -531,8 +601,8 @@ bool check_changing_rows(struct checker *c, struct play *p, uint64_t seed)
     open_county(&t, p, "refunds", NULL);
     play_refunds(c, &t);
     play_end(&t.county);
-    open_county(&t, p, "messages", rules_with_layout(p, own_layout));
-    play_messages(c, &t);
+    open_county(&t, p, "messages", rules_with_layout(p, own_layout(&t, ordering)));
+    play_messages(c, &t, ordering);
     play_end(&t.county);
     open_county(&t, p, "changes", rules_with_layout(p, layout_for(&t, format)));
     play_changes(c, &t, format);

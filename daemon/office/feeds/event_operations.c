@@ -185,13 +185,10 @@ const struct sw_operation sw_event_operations[] = {
             N_("An input rejected as `fatal` crashes the service again unless the program "
                "was fixed. Commands rejected for other reasons are never retried. An event that "
                "its sender has corrected since is retried only by its number. The HTTP API takes "
-               "numbers only, at most 200 per call, and returns how many of them are done. A "
-               "logged-in person can retry only messages rejected as `superseded`."),
+               "numbers only, at most 200 per call, and returns how many of them are done."),
         .args = SW_ARGS(REJECTED_SELECTION),
         .example = "--feed 医保局 --for bad_field",
         .kind = SW_OP_COMMAND,
-        .permission = SW_PERMISSION_RESOLVE,
-        .refuses_tokens = true,
         .handler = sw_event_submit_rejected,
         .result = &sw_retry_totals_type,
     },

@@ -196,14 +196,6 @@ static bool may_repeat_act(const struct sw_call *call, const struct sw_rejected_
            sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_FATAL));
 }
 
-/* Checks whether the caller may retry an input at all. The workbench only decides whether a message
- * was a repeat. */
-static bool may_retry(const struct sw_call *call, const struct sw_rejected_row *r)
-{
-    return call->caller == SW_CALLER_LOCAL ||
-           sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_SUPERSEDED));
-}
-
 /* Checks whether layouts read what the sender of an input sends in place of events. */
 static bool may_be_message(struct sw_call *call, const struct sw_rejected_row *r)
 {
@@ -252,7 +244,6 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
     struct sw_service *service = b->call->api->service;
     struct sw_arena arena = {0};
     bool drops = b->note.n > 0;
-    const bool is_allowed = drops || may_retry(b->call, r);
     const struct sw_offer offer = {.source = &source,
                                    .token = (uintptr_t)b,
                                    .kind = r->kind,
@@ -263,10 +254,10 @@ static void offer_row(void *ctx, const struct sw_rejected_row *r)
                                    .rejected = r->id,
                                    .body = drops ? b->note : event_to_retry(b->call, r, &arena)};
 
-    if (is_allowed && !drops && sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY)) {
+    if (!drops && sw_is_row_notice(r->body, SW_ROW_REFUSED_KEY)) {
         b->awaited++;
         b->is_at_capacity = !sw_event_resubmit(&b->rows, r, NULL);
-    } else if (offer.body.n == 0 || !is_allowed) {
+    } else if (offer.body.n == 0) {
         b->totals.unfit++;
     } else {
         b->awaited++;

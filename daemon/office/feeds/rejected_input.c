@@ -44,8 +44,7 @@ const struct sw_result_type sw_rejection_kind_type = {
                SW_CHOICE("reused_id", "单号重复"), SW_CHOICE("erased", "已依申请删除"),
                SW_CHOICE("too_old", "超过保存期限"), SW_CHOICE("foreign_source", "不是本部门的"),
                SW_CHOICE("foreign_type", "无权报这种事件"),
-               SW_CHOICE("foreign_area", "不在本部门的地区"), SW_CHOICE("fatal", "让程序出错"),
-               SW_CHOICE("superseded", "和更正以前的一样"))};
+               SW_CHOICE("foreign_area", "不在本部门的地区"), SW_CHOICE("fatal", "让程序出错"))};
 
 /* ---- fields ------------------------------------------------------------------------------- */
 

@@ -86,8 +86,6 @@ enum sw_refusal {
     /* The event is refused because its subject is outside the areas that the feed may report on. */
     SW_REFUSED_FOREIGN_AREA,
     SW_REFUSED_FATAL, /* the input has crashed the daemon twice */
-    /* A message says what its record said before a correction. It may be a repeat or a change. */
-    SW_REFUSED_SUPERSEDED,
     SW_REFUSALS
 };
 

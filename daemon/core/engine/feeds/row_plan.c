@@ -1,10 +1,6 @@
 /* row_plan.c - turns a table's row into the events that bring the county's records up to date with
  * it. Only those events are logged, so a replay compares nothing. Start at sw_row_plan().
  *
- * A row is older than the current version if its table has an earlier date, or if it equals a
- * superseded version and its table is not dated later. Where a date is missing, content that was
- * never seen counts as newer. An unchanged row is not logged, so it renews no date.
- *
  * Known limits: if a pending row's file is retracted between two others, two versions count until
  * the row comes again. Of two different rows with one new key, the first counts. Retracting a file
  * brings an earlier version back only if no later one exists. */
@@ -303,57 +299,6 @@ bool sw_row_is_unchanged(const struct row *r)
     return sw_history_says(r->current.history, r->current.key, &ev);
 }
 
-/* Checks whether the row says what the version with this index says. */
-static bool equals_version(const struct row *r, uint32_t index)
-{
-    struct row other = *r;
-
-    other.current = sw_version_find(r->e, index, r->place.holder);
-    return sw_row_is_unchanged(&other);
-}
-
-bool sw_row_was_superseded(const struct row *r)
-{
-    for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
-        const enum sw_record_state state = sw_version_find(r->e, i, r->place.holder).state;
-
-        if (state != SW_RECORD_ABSENT && state != SW_RECORD_LIVE &&
-            (r->ev.has_data ? equals_version(r, i) : sw_version_at(r->e, i)->is_voided))
-            return true;
-    }
-    return false;
-}
-
-/* Compares the age of a file's row with that of the version with this index. A subscription's row
- * is always current. */
-static enum sw_message_order order_against(const struct row *r, uint32_t index)
-{
-    const struct sw_row_version *v = sw_version_at(r->e, index);
-    const sw_time stated = r->place.stated * SW_SECOND;
-    const sw_day day = sw_local_day(r->e, v->stated * SW_SECOND);
-
-    if (r->origin != ROW_OF_FILE || (r->place.is_dated && r->place.stated > v->stated))
-        return SW_MESSAGE_NEWER;
-    if (r->place.is_dated && v->is_dated && r->place.stated < v->stated &&
-        stated != sw_zone_midnight(r->e->rules->schema->zone, day))
-        return SW_MESSAGE_OLDER;
-    if (sw_row_is_message(r))
-        return sw_message_order(r, index);
-    return sw_row_was_superseded(r) ? SW_MESSAGE_OLDER : SW_MESSAGE_NEWER;
-}
-
-static bool is_older_than(const struct row *r, uint32_t index)
-{
-    const enum sw_message_order order = order_against(r, index);
-
-    return order == SW_MESSAGE_OLDER || order == SW_MESSAGE_RETURNING;
-}
-
-bool sw_row_is_outdated(const struct row *r)
-{
-    return is_older_than(r, r->current.index);
-}
-
 /* Checks whether a subscribed row is only counted. A later read brings it again, once its person
  * is registered. Nothing brings a change again. */
 static bool is_slight_and_unregistered(const struct row *r)
@@ -402,22 +347,20 @@ static void remark(const struct row *r, enum sw_row_remark what)
 }
 
 /* Leaves the row out if it is older than the version with this index, and then returns true. Good
- * news that may be older is refused, and so is a message that may be a repeat. */
+ * news that may be older is refused, and a person is asked about a message that may be a repeat. */
 static bool skip_if_older(struct row *r, uint32_t index, bool is_worse)
 {
-    const enum sw_message_order order = order_against(r, index);
+    const enum sw_row_order order = sw_row_order(r, index);
 
-    if (order == SW_MESSAGE_RETURNING) {
-        sw_message_refuse_return(r);
-        return true;
-    }
-    if (!is_worse && !r->place.is_dated && order == SW_MESSAGE_DOUBTFUL) {
+    if (order == SW_ORDER_RETURNING)
+        return sw_message_plan_return(r);
+    if (!is_worse && !r->place.is_dated && order == SW_ORDER_DOUBTFUL) {
         r->plan.conflict =
             _("this message would lower or remove a record that has a higher sequence number; if "
               "it is newer, send it again with a higher one, or give the layout stated:");
         return true;
     }
-    if (order != SW_MESSAGE_OLDER)
+    if (order != SW_ORDER_OLDER)
         return false;
     /* One account could otherwise hide a department's bill behind a small one with a later date. */
     if (is_worse && r->place.is_of_department && !sw_version_at(r->e, index)->is_of_department &&
@@ -514,6 +457,8 @@ static void plan_reversal(struct row *r)
         return;
     if (r->current.state == SW_RECORD_REVERSED)
         r->plan.held_reversal = r->current.key;
+    if (r->current.state != SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID))
+        sw_message_plan_repeat(r);
     if ((r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r)) ||
         precedes_bill(r))
         add(r, r->text);
@@ -526,6 +471,8 @@ static void plan_reversal(struct row *r)
 static void plan_repeat(struct row *r)
 {
     r->plan.held = r->current.key;
+    if (r->current.state == SW_RECORD_LIVE)
+        sw_message_plan_repeat(r);
     if (r->origin == ROW_OF_FILE ? has_same_holder(r)
                                  : !sw_version_is_seen(r->e, r->current.index, r->origin))
         sw_row_add_version(r, r->current.key, 0);
@@ -558,7 +505,7 @@ static bool twin_stays(struct row *r, const struct sw_twin *twin)
     /* Two subscriptions must not take a row from each other at every read. */
     if (sw_version_at(r->e, twin->index)->is_subscribed)
         return r->origin == ROW_OF_FILE || r->newest != SW_NONE;
-    if (r->origin == ROW_OF_FILE && r->place.is_keyless && equals_version(r, twin->index))
+    if (r->origin == ROW_OF_FILE && r->place.is_keyless && sw_row_equals_version(r, twin->index))
         return true;
     return skip_if_older(r, twin->index, twin->excess > 0);
 }
@@ -612,7 +559,7 @@ static bool plan_resettlement(struct row *r)
         return true;
     }
     if (is_partial_refund(&refund) || refuse_if_subscribed(&refund) ||
-        (sw_str_is(how, "void") && is_older_than(&refund, refund.current.index)))
+        (sw_str_is(how, "void") && sw_row_is_outdated(&refund)))
         return false;
     r->resettles = how;
     sw_row_add_version(r, sw_row_next_key(r), refund.current.key);
@@ -658,16 +605,6 @@ static bool has_other_person(const struct row *r)
     return person != SW_NONE && person != r->place.person;
 }
 
-/* Returns the key of an earlier version that says what the row says, or 0. */
-static uint64_t superseded_key(const struct row *r)
-{
-    for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
-        if (equals_version(r, i))
-            return sw_version_key(r->e, i);
-    }
-    return 0;
-}
-
 static void plan_change(struct row *r)
 {
     const bool is_live = r->current.state == SW_RECORD_LIVE;
@@ -693,7 +630,7 @@ static void plan_change(struct row *r)
         return;
     if (r->current.state != SW_RECORD_ABSENT && !follows_partial_refund(r) &&
         skip_if_older(r, r->current.index, is_worse(r))) {
-        r->plan.held = superseded_key(r);
+        r->plan.held = sw_row_equal_key(r);
         return;
     }
     if (is_live && lowers_amount(r) && refuse_if_anothers(r))

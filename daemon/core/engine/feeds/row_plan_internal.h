@@ -3,6 +3,7 @@
 #define ENGINE_FEEDS_ROW_PLAN_INTERNAL_H
 
 #include "core/engine/feeds/feeds_internal.h"
+#include "core/engine/review.h"
 #include "core/model/events/imported.h"
 
 struct row {
@@ -62,12 +63,40 @@ struct row sw_row_against(const struct row *r, uint64_t key);
 bool sw_row_has_same_person(const struct row *r);
 /* Checks whether the row says what its current version says. */
 bool sw_row_is_unchanged(const struct row *r);
-/* Checks whether the row is older than its current version, which must exist. */
-bool sw_row_is_outdated(const struct row *r);
-/* Checks whether a table has said the same of this row before, and was superseded. */
-bool sw_row_was_superseded(const struct row *r);
 /* Returns the key for a new version of the row. */
 uint64_t sw_row_next_key(const struct row *r);
+
+/* ---- row_order.c -------------------------------------------------------------------------- */
+
+enum sw_row_order {
+    SW_ORDER_OLDER,
+    SW_ORDER_NEWER,
+    SW_ORDER_DOUBTFUL, /* a message with new contents, whose lower number may be late or not */
+    SW_ORDER_RETURNING /* a message with superseded contents, which may be a repeat or not */
+};
+
+/* Checks whether the row says what the version with this index says. */
+bool sw_row_equals_version(const struct row *r, uint32_t index);
+/* Returns the key of the newest version that says what the row says, or 0. */
+uint64_t sw_row_equal_key(const struct row *r);
+/* Returns the index of a version that said the same as the row and was superseded, or SW_NONE. */
+uint32_t sw_row_superseded_version(const struct row *r);
+/* Checks whether there is such a version. */
+bool sw_row_was_superseded(const struct row *r);
+/* Compares the row's age with that of the version with this index. A subscription's row is always
+ * newer. */
+enum sw_row_order sw_row_order(const struct row *r, uint32_t index);
+/* Checks whether the row is older than its current version, which must exist, or may be a repeat of
+ * an older one. */
+bool sw_row_is_outdated(const struct row *r);
+
+/* ---- row_questions.c ---------------------------------------------------------------------- */
+
+/* Does nothing, because a decision is not replayed: the service logs sw_question_outcome(). */
+void sw_question_approve(struct sw_engine *e, const struct sw_review_item *item);
+/* Returns words such as "张三在2026-05-08的医疗费结算30000元". `st` may be NULL, and `fen` 0. */
+struct sw_str sw_record_words(struct sw_engine *e, const struct sw_found_version *f,
+                              const struct sw_stream *st, sw_day on, int64_t fen);
 
 /* ---- row_numbers.c ------------------------------------------------------------------------ */
 
@@ -94,6 +123,8 @@ bool sw_row_stated_amount(const struct row *r, int64_t *fen);
 bool sw_row_is_awaited(const struct row *r, int64_t fen);
 /* Checks whether a partial refund of these whole yuan is stored for the row. */
 bool sw_row_has_refund(const struct row *r, int64_t yuan);
+/* Returns the data of a stored record, for an event with the subject of the row `r`. */
+const struct sw_json *sw_row_data_of(const struct row *r, const struct sw_event *bill);
 /* Deducts from a bill's amounts the partial refunds that belong to it. */
 void sw_row_deduct_refunds(struct row *r);
 /* Plans a refund. Returns false if it is to reverse the row that it names, as a whole. */
@@ -111,27 +142,34 @@ bool sw_capture_plan_new_key(struct row *r);
 void sw_capture_refuse_undone_refund(struct row *r);
 /* Plans an SW_ROW_CHANGED event from a feed: whatever counts of the row is retracted or ended. */
 void sw_capture_plan_deletion(struct row *r);
+/* Opens an SW_ROW_CHANGED event from the row's sender, with the id of `key`. */
+void sw_capture_begin_note(const struct row *r, uint64_t key, struct sw_jw *w);
 /* Adds the event that records the change's position. It is a repeat if another has done that. */
 void sw_capture_plan_note(struct row *r);
 
 /* ---- capture/messages.c ------------------------------------------------------------------- */
 
-enum sw_message_order {
-    SW_MESSAGE_OLDER,
-    SW_MESSAGE_NEWER,
-    SW_MESSAGE_DOUBTFUL,
-    SW_MESSAGE_RETURNING /* it says what a superseded version said, and nothing shows its age */
-};
-
 /* Checks whether the row is from a department's own message, which comes without a table. */
 bool sw_row_is_message(const struct row *r);
 /* Compares such a row with the version with this index, by sequence number and arrival. */
-enum sw_message_order sw_message_order(const struct row *r, uint32_t index);
-/* Refuses a message whose order is SW_MESSAGE_RETURNING, so that a person decides on it. */
-void sw_message_refuse_return(struct row *r);
+enum sw_row_order sw_message_order(const struct row *r, uint32_t index);
+/* Plans the note about a message that says what is stored, if that makes the stored version newer.
+ */
+void sw_message_plan_repeat(struct row *r);
+/* Plans the question about a message whose order is SW_ORDER_RETURNING. Returns false if it is
+ * about no registered family, and so counts as the newest. */
+bool sw_message_plan_return(struct row *r);
 /* Checks whether the row is older than a cancellation that has come first, and had only its key. */
 bool sw_message_is_cancelled_ahead(const struct row *r);
 /* Plans an SW_ROW_CHANGED event that is no captured change, but a message's cancellation. */
 void sw_message_plan_cancellation(struct row *r);
+
+/* ---- capture/returns.c -------------------------------------------------------------------- */
+
+#define SW_RETURN_REVIEW "changed_back"
+
+/* Returns the events that carry out an approved item of that kind, whose details are given. */
+struct sw_row_plan sw_return_outcome(const struct sw_engine *e, const struct sw_review_item *item,
+                                     const struct sw_json *details, struct sw_arena *arena);
 
 #endif

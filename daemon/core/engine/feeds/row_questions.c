@@ -143,31 +143,34 @@ static bool is_obsolete(struct sw_engine *e, const struct sw_review_item *item)
            find_side(e, item, side_in(details, "kept")).state != SW_RECORD_LIVE;
 }
 
-/* Does nothing, because a decision is not replayed: the service logs sw_question_outcome(). */
-static void approve(struct sw_engine *e, const struct sw_review_item *item)
+void sw_question_approve(struct sw_engine *e, const struct sw_review_item *item)
 {
     (void)e;
     (void)item;
 }
 
-struct sw_str sw_question_outcome(const struct sw_engine *e, const struct sw_envelope *approval,
-                                  struct sw_arena *arena)
+struct sw_row_plan sw_question_outcome(const struct sw_engine *e,
+                                       const struct sw_envelope *approval, struct sw_arena *arena)
 {
     const struct sw_review_item *item = NULL;
     struct sw_str id = approval->subject;
     struct sw_json *details;
+    struct sw_str removal;
     int64_t number;
 
     if (sw_str_drop_front(&id, "review/") && sw_str_int(id, &number))
         item = sw_review_find(e, number);
-    if (item == NULL || item->state != SW_REVIEW_APPROVED || strcmp(item->kind, KIND) != 0 ||
-        item->details == NULL ||
+    if (item == NULL || item->state != SW_REVIEW_APPROVED || item->details == NULL ||
+        (strcmp(item->kind, KIND) != 0 && strcmp(item->kind, SW_RETURN_REVIEW) != 0) ||
         sw_json_parse(arena, sw_arena_str(arena, sw_str(item->details)), &details, NULL) != SW_OK)
-        return SW_STR("");
+        return (struct sw_row_plan){};
+    if (strcmp(item->kind, SW_RETURN_REVIEW) == 0)
+        return sw_return_outcome(e, item, details, arena);
     /* A later table may move a bill back, but must not bring a second copy of a stay back. */
-    return sw_row_removal(e, sw_json_text(details, "source"),
-                          find_side(e, item, side_in(details, "removed")).key,
-                          !sw_json_is_true(details, "has_moved"), arena);
+    removal = sw_row_removal(e, sw_json_text(details, "source"),
+                             find_side(e, item, side_in(details, "removed")).key,
+                             !sw_json_is_true(details, "has_moved"), arena);
+    return (struct sw_row_plan){.event = {removal}, .n = removal.n > 0};
 }
 
 /* ---- wording ------------------------------------------------------------------------------ */
@@ -188,7 +191,18 @@ static struct sw_str whose(struct sw_engine *e, const struct sw_found_version *f
     return name.n > 0 ? name : SW_STR("名册里没有的人");
 }
 
-/* Returns words such as "张三2026-05-08的医疗费结算30000元". */
+struct sw_str sw_record_words(struct sw_engine *e, const struct sw_found_version *f,
+                              const struct sw_stream *st, sw_day on, int64_t fen)
+{
+    const struct sw_str who = whose(e, f);
+    const struct sw_str what = st == NULL ? SW_STR("记录") : SW_LABEL_OR_NAME(st);
+    char day[SW_DATE_SIZE], yuan[SW_FEN_SIZE];
+
+    return sw_arena_printf(&e->arena, "%.*s在%s的%.*s%s%s", SW_STR_ARG(who),
+                           sw_date_format(on, day), SW_STR_ARG(what),
+                           fen > 0 ? sw_fen_format(fen, yuan) : "", fen > 0 ? "元" : "");
+}
+
 static struct sw_str words_of(struct sw_engine *e, const struct sw_review_item *item,
                               const char *which)
 {
@@ -196,13 +210,8 @@ static struct sw_str words_of(struct sw_engine *e, const struct sw_review_item *
     const struct sw_stream *st = sw_schema_stream(e->rules->schema, sw_json_text(details, "type"));
     const struct side s = side_in(details, which);
     const struct sw_found_version f = find_side(e, item, s);
-    const struct sw_str who = whose(e, &f);
-    const struct sw_str what = st == NULL ? SW_STR("记录") : SW_LABEL_OR_NAME(st);
-    char day[SW_DATE_SIZE], yuan[SW_FEN_SIZE];
 
-    return sw_arena_printf(&e->arena, "%.*s在%s的%.*s%s%s", SW_STR_ARG(who),
-                           sw_date_format(s.day, day), SW_STR_ARG(what),
-                           s.fen > 0 ? sw_fen_format(s.fen, yuan) : "", s.fen > 0 ? "元" : "");
+    return sw_record_words(e, &f, st, s.day, s.fen);
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
@@ -243,7 +252,7 @@ const struct sw_review_kind sw_same_record_review = {
     .name = KIND,
     .label = "是不是同一笔",
     .permission = SW_PERMISSION_RESOLVE,
-    .approve = approve,
+    .approve = sw_question_approve,
     .is_question = true,
     .expire_after_days = 365,
     .is_obsolete = is_obsolete,

@@ -329,8 +329,7 @@ static void add_note(struct row *r, uint64_t bill, enum sw_refund_kind kind)
     r->plan.event[r->plan.n++] = note.text;
 }
 
-/* Returns the data of a stored bill, for an event with the subject of the row `r`. */
-static const struct sw_json *data_of(const struct row *r, const struct sw_event *bill)
+const struct sw_json *sw_row_data_of(const struct row *r, const struct sw_event *bill)
 {
     const bool names_person = !sw_str_starts(r->env.subject, SW_STR("household/"));
     struct sw_buf text = {0};
@@ -365,7 +364,7 @@ static void add_bill(struct row *r, const struct row *of, const struct sw_event 
     sw_row_set_id(&version, SW_ROW_ID, of->key);
     sw_row_set_id(&version, SW_ROW_REFUND_OF, of->key);
     sw_row_set(&version, "time", sw_arena_printf(r->arena, "\"%s\"", time));
-    sw_row_set(&version, "data", adjusted(r, data_of(r, bill), amounts, direction));
+    sw_row_set(&version, "data", adjusted(r, sw_row_data_of(r, bill), amounts, direction));
     for (size_t i = 0; i < SW_COUNTOF(of_refund); i++)
         sw_row_set(&version, of_refund[i], SW_STR(""));
     if (sw_version_at(r->e, of->current.index)->is_keyless)

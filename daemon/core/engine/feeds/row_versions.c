@@ -89,8 +89,6 @@ struct sw_found_version sw_version_find(const struct sw_engine *e, uint32_t inde
 bool sw_version_read(const struct sw_engine *e, const struct sw_found_version *f,
                      const struct sw_stream *st, struct sw_arena *arena, struct sw_event *out)
 {
-    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX};
-    struct sw_record_marks marks;
     struct sw_envelope env;
     struct sw_err err;
 
@@ -103,19 +101,7 @@ bool sw_version_read(const struct sw_engine *e, const struct sw_found_version *f
             (void)sw_event_read(arena, e->rules->schema, &e->registry, &env, e->now, out, &err);
         return out->missing.n > 0 && out->stream == st;
     }
-    c.buffer = SW_ARENA_ARRAY(arena, struct sw_value, SW_FIELDS_MAX);
-    for (sw_history_open(f->history, &c); sw_history_next_marked(st, &c, &marks);) {
-        if (marks.key != f->key)
-            continue;
-        *out = (struct sw_event){.stream = st,
-                                 .has_data = true,
-                                 .value = c.buffer,
-                                 .key = marks.key,
-                                 .day = c.day,
-                                 .moment = (uint16_t)(marks.at - sw_stamp(c.day, 0))};
-        return true;
-    }
-    return false;
+    return sw_history_read(f->history, f->key, st, arena, out);
 }
 
 sw_day sw_row_table_day(const struct sw_engine *e, uint64_t key)
@@ -322,6 +308,7 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     place = sw_version_of_event(e, env, ev);
     if (place.stated > e->now / SW_SECOND) /* a future date must not keep out later tables */
         place.stated = (uint32_t)(e->now / SW_SECOND);
+    sw_return_inherit(e, env, &place);
     /* A pending row is noted again when its person is registered, which is no new arrival. */
     if (ev->has_data && (v->subject == 0 || v->holder != SW_NONE || v->is_voided))
         v->sent = place.sent;

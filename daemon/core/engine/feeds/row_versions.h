@@ -49,8 +49,10 @@ struct sw_row_plan {
     struct sw_str event[SW_ROW_EVENTS_MAX];
     size_t n;
     bool is_unregistered; /* the row is about a stranger, and too slight to be stored */
+    /* An event that only records what a message has shown about order. The row is still a repeat.
+     */
+    struct sw_str note;
     const char *conflict; /* why the row is refused, or NULL */
-    bool is_superseded;   /* it is refused because it says what an earlier version said */
     /* The key of a stored version that the row stands for without an event, and of one that it
      * would have reversed, or 0. The row's file holds these (holds.h). */
     uint64_t held, held_reversal;
@@ -101,10 +103,10 @@ bool sw_subscribed_row_at(const struct sw_engine *e, uint32_t subscription, uint
 struct sw_str sw_row_retraction(const struct sw_engine *e, struct sw_str source, uint64_t version,
                                 struct sw_arena *arena);
 
-/* Returns the pseudonymised event that an applied SW_REVIEW_APPROVE entails if its item has asked
- * whether two records are one. Otherwise returns an empty text. */
-struct sw_str sw_question_outcome(const struct sw_engine *e, const struct sw_envelope *approval,
-                                  struct sw_arena *arena);
+/* Returns the pseudonymised events that an applied SW_REVIEW_APPROVE entails. There are none unless
+ * its item has asked whether two records are one, or whether a record has changed back. */
+struct sw_row_plan sw_question_outcome(const struct sw_engine *e,
+                                       const struct sw_envelope *approval, struct sw_arena *arena);
 
 /* Checks whether an event that was just applied has left the event that it reverses in force,
  * under another subject. Takes the households that it searches from *budget. Once that is used up,
@@ -123,7 +125,7 @@ bool sw_row_note_sighting(struct sw_engine *e, const struct sw_envelope *env,
 /* Records the position of an accepted event that is a captured change. Returns true if it is new.
  */
 bool sw_capture_note(struct sw_engine *e, const struct sw_envelope *env);
-/* Applies an SW_ROW_CHANGED event, which only records a position. */
+/* Applies an SW_ROW_CHANGED event, which only records a position or an order. */
 enum sw_verdict sw_capture_apply(struct sw_engine *e, const struct sw_envelope *env);
 /* Checks whether an event counts among the rows that a feed's batch declares. */
 bool sw_is_batch_row(const struct sw_envelope *env);

@@ -15,7 +15,9 @@ enum { ROW_OF_FILE = 1 /* in place of a subscription's number */ };
 /* When a row arrived, and its sender's sequence number, which is 0 if it has none. */
 struct sw_row_arrival {
     sw_time arrived;
-    uint32_t number, counter;
+    uint32_t number;
+    uint16_t counter;
+    uint16_t is_questioned; /* the last message since has gone back to earlier contents */
 };
 
 /* Where one version of a row went. Whether it still counts is looked up there. */
@@ -160,6 +162,15 @@ void sw_refund_note(struct sw_engine *e, const struct sw_envelope *env, const st
 /* Adds the review item that a row with SW_ROW_MAY_BE asks for. */
 void sw_question_note(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev,
                       const struct sw_row_version *place);
+
+/* Records an SW_ROW_CHANGED event with SW_ROW_CURRENT. Returns false if it is no news. */
+bool sw_message_note(struct sw_engine *e, const struct sw_envelope *env);
+/* Asks a person about such an event with SW_ROW_RETURNS_TO, whose current version has this index.
+ * Returns false if that question is open already. */
+bool sw_return_ask(struct sw_engine *e, const struct sw_envelope *env, uint32_t current);
+/* Gives a version that a person has brought back the subject and sender of the earlier one. */
+void sw_return_inherit(const struct sw_engine *e, const struct sw_envelope *env,
+                       struct sw_row_version *place);
 
 /* A search for the records of some days. */
 struct sw_record_search {

@@ -28,6 +28,7 @@
     KIND(bad_phone) \
     KIND(dead_letter) \
     KIND(same_record) \
+    KIND(changed_back) \
     KIND(match) \
     KIND(pending) \
     KIND(refused_row) \

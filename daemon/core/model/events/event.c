@@ -28,7 +28,6 @@ static const char *const refusal_names[SW_REFUSALS] = {
     "missing_field", "unknown_field",  "bad_field",    "bad_date",     "unknown_subject",
     "conflict",      "too_many",       "not_yet",      "reused_id",    "erased",
     "too_old",       "foreign_source", "foreign_type", "foreign_area", "fatal",
-    "superseded",
 };
 
 static const char *const entity_names[SW_ENTITIES] = {

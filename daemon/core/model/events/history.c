@@ -453,6 +453,32 @@ bool sw_history_says(const struct sw_history *h, uint64_t key, const struct sw_e
                             true);
 }
 
+bool sw_history_read(const struct sw_history *h, uint64_t key, const struct sw_stream *st,
+                     struct sw_arena *arena, struct sw_event *out)
+{
+    const unsigned char *record = sw_history_find(h, key);
+    struct sw_cursor c = {.stream = st->id, .need = UINT64_MAX};
+    unsigned char *copy;
+
+    if (record == NULL)
+        return false;
+    /* A cursor passes over reversed records, so it reads a copy without that flag. */
+    copy = memcpy(sw_arena_alloc(arena, sw_length_of(record)), record, sw_length_of(record));
+    copy[AT_LENGTH] &= (unsigned char)~DEAD;
+    c.at = copy;
+    c.to = copy + sw_length_of(copy);
+    c.buffer = SW_ARENA_ARRAY(arena, struct sw_value, SW_FIELDS_MAX);
+    if (!sw_history_next(st, &c))
+        return false;
+    *out = (struct sw_event){.stream = st,
+                             .has_data = true,
+                             .value = c.buffer,
+                             .key = key,
+                             .day = c.day,
+                             .moment = sw_get16(record + AT_MOMENT)};
+    return true;
+}
+
 enum sw_recorded sw_history_check_key(const struct sw_history *h, uint64_t key, uint32_t content)
 {
     const unsigned char *old = sw_history_find(h, key);

@@ -14,8 +14,8 @@
 /* An attribute: the id that the row's key gave before this change, if that was another. */
 #define SW_ROW_FORMER_KEY "rowformerkey"
 /* The type of an event about a feed that has only the attributes of this file. As an input, it says
- * that the row with SW_ROW_KEY is deleted or cancelled. In the log, it stands for a change that has
- * left the county's records as they were. */
+ * that the row with SW_ROW_KEY is deleted or cancelled. In the log, it stands for a change or a
+ * message that has left the county's records as they were. */
 #define SW_ROW_CHANGED "feed.row.changed"
 
 /* Attributes of a message's row: the low 32 bits of the sender's sequence number, a hash of the
@@ -23,6 +23,12 @@
 #define SW_ROW_SEQUENCE "rowsequence"
 #define SW_ROW_COUNTER  "rowcounter"
 #define SW_ROW_ARRIVED  "rowarrived"
+/* Of an SW_ROW_CHANGED event for a message that changes nothing: the id of its record's current
+ * version. */
+#define SW_ROW_CURRENT "rowcurrent"
+/* Of such an event, if the message says what an earlier version said: that version's id. The event
+ * that brings those contents back has it too. */
+#define SW_ROW_RETURNS_TO "rowreturnsto"
 
 /* The values of `before` and `after` that are no hashes. */
 enum { SW_IMAGE_UNKNOWN, SW_IMAGE_ABSENT };

@@ -21,7 +21,6 @@ struct selected {
      * version of it, such as its source and id (see key_of()). SW_NONE if the input is not an
      * event. */
     uint32_t key;
-    bool is_superseded; /* it is a message that was refused for that reason */
 };
 
 struct selection {
@@ -64,9 +63,7 @@ static void select_row(void *ctx, const struct sw_rejected_row *r)
     struct selection *s = ctx;
 
     s->row = sw_grow(s->row, &s->cap, s->n + 1, sizeof(*s->row));
-    s->row[s->n++] =
-        (struct selected){r->id, r->at, key_of(s, r->body, true),
-                          sw_str_is(r->reason, sw_refusal_name(SW_REFUSED_SUPERSEDED))};
+    s->row[s->n++] = (struct selected){r->id, r->at, key_of(s, r->body, true)};
 }
 
 static void note_accepted(void *ctx, const struct sw_input *in)
@@ -91,8 +88,7 @@ static enum sw_status skip_corrected(struct sw_call *call, struct selection *s)
     if (sw_query_log(sw_call_database(call), note_accepted, s, &err) != SW_OK)
         return sw_call_error(call, &err);
     for (size_t i = 0; i < s->n; i++) {
-        if (s->row[i].key == SW_NONE ? !s->row[i].is_superseded
-                                     : s->last_accepted[s->row[i].key] < s->row[i].at)
+        if (s->row[i].key == SW_NONE || s->last_accepted[s->row[i].key] < s->row[i].at)
             s->row[n++] = s->row[i];
         else
             fprintf(call->text,

@@ -186,18 +186,27 @@ enum stage_result sw_incoming_confirm(struct incoming *in, const char *reason)
     return STAGE_ANSWERED;
 }
 
-/* Logs what the answer to a question about two records entails, in the answer's own commit. */
+/* Logs what the answer to a question about records entails, in the answer's own commit. An event
+ * that cannot be stored, perhaps because it has grown too old, is listed. */
 static void follow_approval(struct incoming *in)
 {
     struct sw_service *p = in->service;
     const struct sw_offer *o = &in->offer;
-    const struct sw_str removal = sw_str_is(o->event.type, SW_REVIEW_APPROVE)
-                                      ? sw_question_outcome(p->engine, &o->event, in->arena)
-                                      : SW_STR("");
+    struct sw_row_plan outcome;
 
-    if (removal.n > 0)
-        sw_service_apply_own(p, SW_IN_EVENT, in->now,
-                             sw_event_stamp(removal, o->author, in->arena));
+    if (!sw_str_is(o->event.type, SW_REVIEW_APPROVE))
+        return;
+    outcome = sw_question_outcome(p->engine, &o->event, in->arena);
+    for (size_t i = 0; i < outcome.n; i++) {
+        const struct sw_offer own = {
+            .kind = SW_IN_EVENT, .body = sw_event_stamp(outcome.event[i], o->author, in->arena)};
+        struct sw_refused refused;
+
+        if (sw_service_apply(p, &own, in->now, &refused) == SW_VERDICT_REJECTED) {
+            sw_service_store_rejected(p, &own, &refused);
+            return;
+        }
+    }
 }
 
 static void answer_accepted(struct incoming *in)

@@ -129,8 +129,7 @@ enum stage_result sw_entrance_apply_row(struct incoming *in)
 
     in->is_unregistered = plan.is_unregistered;
     if (plan.conflict != NULL)
-        return sw_incoming_reject(
-            in, plan.is_superseded ? SW_REFUSED_SUPERSEDED : SW_REFUSED_CONFLICT, plan.conflict);
+        return sw_incoming_reject(in, SW_REFUSED_CONFLICT, plan.conflict);
     in->verdict = SW_VERDICT_DUPLICATE;
     for (size_t i = 0; i < plan.n && in->verdict != SW_VERDICT_REJECTED; i++) {
         struct sw_refused outcome = {.why = SW_ACCEPTED};
@@ -146,6 +145,9 @@ enum stage_result sw_entrance_apply_row(struct incoming *in)
             in->refused = outcome;
         }
     }
+    if (plan.note.n > 0 && in->verdict != SW_VERDICT_REJECTED)
+        (void)sw_service_apply(p, &(struct sw_offer){.kind = SW_IN_EVENT, .body = plan.note},
+                               in->now, &(struct sw_refused){});
     if (plan.held != 0 && o->is_valid)
         sw_hold_event(p->engine, &o->event, plan.held);
     if (plan.held_reversal != 0 && o->is_valid)

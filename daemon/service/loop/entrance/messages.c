@@ -92,10 +92,8 @@ static bool is_broken_event(const struct incoming *in, const struct sw_json *jso
 static void note_refusal(struct tally *t, enum sw_refusal why, struct sw_str layout,
                          struct sw_str text)
 {
-    /* Nothing of a message may be kept if any row is about an erased person. One with a superseded
-     * row must not be retried along with others. */
-    if (t->refused == 0 || why == SW_REFUSED_ERASED ||
-        (why == SW_REFUSED_SUPERSEDED && t->why != SW_REFUSED_ERASED))
+    /* Nothing of a message may be kept if any row is about an erased person. */
+    if (t->refused == 0 || why == SW_REFUSED_ERASED)
         t->why = why;
     if (t->refused++ < REASONS_MAX)
         t->reasons = sw_arena_printf(t->in->arena, "%.*s%s%.*s%s%.*s", SW_STR_ARG(t->reasons),

@@ -5,7 +5,7 @@
 cd "$work" || exit 1
 
 clock_at "2026-12-15 10:00"
-start_county 20
+start_county 24
 layout() { # layout FEED MESSAGES [AMOUNT'S PATHS]
     printf '%s\n' "feed: $1" "event: medical.bill" "messages: $2" "subject: {idno: who}" "time: day" "key: [no]" \
         "cancelled: [{header: state, is: [void]}]" "fields: {self_paid: {header: ${3:-paid}}}" >"rules/feeds/$1.yaml"
@@ -58,26 +58,55 @@ layout pharmacy '{}' '[paid, own]'
 shouwang rules reload >>setup.log 2>&1
 for feed in clinic pharmacy; do shouwang event retry --feed $feed >>setup.log 2>&1; done
 is "$(costs 13 14 15)" "7500 7600 7700" "a retried message keeps its place in the order of arrival"
-is "$(costs 16)" 0 "a short cancellation needs no number, and neither a repeat nor a retry of all undoes it"
+is "$(costs 16)" 0 "a short cancellation needs no number, and a repeat does not undo it"
 
-# ---- unnumbered messages that go back to earlier contents ----------------------------------------
-doubts() { items event rejected --for superseded | jq -r .number; }
-take_doubts() { for number in $(doubts); do shouwang event retry "$number" >>setup.log 2>&1; done; }
-take_doubts
-is "$(costs 16) $(doubts)" "300 " "a cancelled bill that has come again counts when it is retried by its number"
-like "$(void 0 N | send pharmacy) $(costs 16)" "1 refused 300" "its second cancellation is listed too"
-take_doubts
-is "$(costs 16)" 0 "and is taken likewise"
-like "$({ bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy) $(costs 15)" "1 known already, 1 refused 7700" \
-    "of two versions that are sent again, the older is listed"
-bill 0 M 15 8800 | send pharmacy >/dev/null
-take_doubts
-is "$(costs 15) $(doubts)" "8800 " "its retry undoes no later correction"
+# ---- messages that go back to earlier contents ---------------------------------------------------
+printf '%s\n' id,name,phone XQ,秦主任,13800138077 >cadres.csv
+printf '%s\n' id,name,leader,role TQ,县专班,XQ,county >teams.csv
+printf '%s\n' id,area,team AQ,610999000000,TQ >assignments.csv
+shouwang event import --quiet cadres.csv teams.csv assignments.csv 2>>setup.log
+questions() { items review list | jq -r "select(.kind.name == \"changed_back\") | $1"; }
+answer() { shouwang review "$1" "$(questions .review)" --by XQ --reason 问过医院 >>setup.log 2>&1; }
+restart() { stop_daemon KILL 2>/dev/null; start_daemon >/dev/null; }
+like "$(questions .summary)" "300元，已经作废" "a person is asked about a cancelled bill that has come again"
+answer approve
+is "$(costs 16) $(questions .review)" "300 " "and can bring it back"
+void 0 N | send pharmacy >/dev/null
+like "$(costs 16) $(questions .summary | grep -o 又报来作废)" "300 又报来作废" "its second cancellation is a question too"
+restart
+answer approve
+is "$(costs 16)" 0 "which outlasts a restart"
+like "$({ bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy) $(costs 15) $(questions .review)." \
+    "2 known already, 0 refused 7700 ." "versions that are sent again in order leave no question"
+for _ in 1 2; do { bill 0 M 15 10 && bill 0 M 15 7700 && bill 0 M 15 10; } | send pharmacy >/dev/null; done
+like "$(questions .review | wc -l) $(questions .summary | grep -o '[0-9]*元' | xargs)" "1 10元 7700元" \
+    "an amount that has gone back is one question, with both amounts"
+answer decline
+is "$(costs 15)" 7700 "a person may say that it was a repeat"
 bill 0 M 15 10 | send pharmacy >/dev/null
-take_doubts
-stop_daemon KILL 2>/dev/null
-start_daemon >/dev/null
-like "$(bill 0 M 15 10 | send pharmacy) $(costs 15)" "1 known already, 0 refused 10" "an amount that has gone back is the current one"
+bill 0 M 15 8800 | send pharmacy >/dev/null
+is "$(costs 15) $(questions .review)" "8800 " "a later correction ends the question"
+bill 0 M 15 7700 | send pharmacy >/dev/null
+answer approve
+restart
+like "$(bill 0 M 15 7700 | send pharmacy) $(costs 15) $(questions .review)." "1 known already, 0 refused 7700 ." \
+    "an amount that was brought back is the current one"
+{ bill 5004 T 21 3000 && bill 5005 T 21 30 && bill 3 T 21 3000; } | send >/dev/null
+answer approve
+is "$(costs 21)" 3000 "a person is also asked when a counter has begun again"
+stranger=110101199003078515
+for yuan in 4000 40 4000; do idno[24]=$stranger && bill 0 U 24 $yuan; done | send pharmacy >/dev/null
+event u registry.person person/U "{\"household\":\"H24\",\"idno\":\"$stranger\"}" | shouwang event publish - 2>/dev/null
+is "$(costs 24) $(questions .review)" "4000 " "of an unregistered person, the last message counts"
+
+# ---- later messages that change nothing ----------------------------------------------------------
+{ bill 5010 V 22 3000 && bill 5012 V 22 3000 && bill 5013 W 23 3000 && void 5014 W && void 5016 W; } | send >/dev/null
+restart
+{ bill 5011 V 22 30 && void 5011 V && bill 5015 W 23 3000; } | send >/dev/null
+is "$(costs 22 23) $(questions .review)" "3000 0 " "a late message does not undo a newer one that was only a repeat"
+before=$(db 'select count(*) from event')
+like "$({ bill 5012 V 22 3000 && void 5016 W; } | send) $(db 'select count(*) from event')" \
+    "2 known already, 0 refused $before" "such a repeat is logged once"
 
 # ---- refunds that are sent again with other values -----------------------------------------------
 layout clinic '{sequence: n}'

@@ -80,9 +80,7 @@ is "$(bill z | sed 's/"specversion":"1.0",//' | post his) $(answer '.errors[0].r
 
 # ---- rows that change ----------------------------------------------------------------------------
 is "$(settle 1 $zhang 100 | post his) $(counts) $(level H100421)" "202 [1,0,0] none" "a message with a known key corrects its bill"
-is "$(settle 1 $zhang 6000050 | post his) $(answer '.errors[0].reason') $(level H100421)" "422 superseded none" "the older one comes again, undoes nothing, and is listed"
-like "$(answer '.errors[0].detail')" "60000.5" "with its amount"
-shouwang event drop --for superseded --reason 是重发的 >/dev/null
+is "$(settle 1 $zhang 6000050 | post his) $(counts) $(level H100421)" "202 [0,1,0] none" "the older one comes again, and undoes nothing"
 
 # ---- refused messages ----------------------------------------------------------------------------
 renamed() { settle 20261215000000000010 $zhang 7000000 | sed s/selfPayFen/ownFen/; }

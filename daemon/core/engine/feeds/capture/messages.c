@@ -5,11 +5,11 @@
  * may be late, or the counter may have begun again. A number that is far lower means the second,
  * and one that follows within the hour the first. Anything else is a doubt.
  *
- * Without a number, a message that goes back to earlier contents looks just like one that is sent
- * again. It is refused and listed, and counts when a person retries it. */
+ * A message that changes nothing is logged as a note if it makes the stored version newer, so that
+ * a late message cannot undo it. returns.c has the notes about those that may change something. */
 #include "base/text/i18n.h"
-#include "base/text/number.h"
 #include "core/engine/feeds/row_plan_internal.h"
+#include "core/model/events/cloudevent.h"
 
 enum { RESTART_DISTANCE = 100 };
 #define LATE_WITHIN (3600 * SW_SECOND)
@@ -20,7 +20,7 @@ struct sw_row_arrival sw_row_arrival_of(const struct sw_engine *e, const struct 
 
     s.number = (uint32_t)sw_json_int(env->whole, SW_ROW_SEQUENCE);
     if (s.number != 0)
-        s.counter = (uint32_t)sw_json_int(env->whole, SW_ROW_COUNTER);
+        s.counter = (uint16_t)sw_json_int(env->whole, SW_ROW_COUNTER);
     (void)sw_rfc3339_parse(sw_json_text(env->whole, SW_ROW_ARRIVED), &s.arrived);
     return s;
 }
@@ -43,43 +43,106 @@ static bool is_repeat(const struct row *r)
     return false;
 }
 
-enum sw_message_order sw_message_order(const struct row *r, uint32_t index)
+enum sw_row_order sw_message_order(const struct row *r, uint32_t index)
 {
     const struct sw_row_arrival *own = &r->place.sent, *stored = &sw_version_at(r->e, index)->sent;
-    const bool is_retried = sw_json_get(r->env.whole, SW_ROW_ARRIVED) != NULL;
+    bool is_restart;
 
-    if (is_retried && own->arrived < stored->arrived)
-        return SW_MESSAGE_OLDER;
+    if (sw_json_get(r->env.whole, SW_ROW_ARRIVED) != NULL && own->arrived < stored->arrived)
+        return SW_ORDER_OLDER;
     if (own->number == 0 || stored->number == 0 || own->counter != stored->counter ||
         own->number == stored->number)
-        return !is_retried && sw_row_was_superseded(r) ? SW_MESSAGE_RETURNING : SW_MESSAGE_NEWER;
+        return sw_row_was_superseded(r) ? SW_ORDER_RETURNING : SW_ORDER_NEWER;
+    if (is_repeat(r))
+        return SW_ORDER_OLDER;
     if (own->number > stored->number)
-        return is_repeat(r) ? SW_MESSAGE_OLDER : SW_MESSAGE_NEWER;
+        return SW_ORDER_NEWER;
+    is_restart =
+        own->number <= stored->number / 2 && stored->number - own->number > RESTART_DISTANCE;
+    if (!is_restart && r->now - stored->arrived < LATE_WITHIN)
+        return SW_ORDER_OLDER;
     if (sw_row_was_superseded(r))
-        return SW_MESSAGE_OLDER;
-    if (own->number <= stored->number / 2 && stored->number - own->number > RESTART_DISTANCE)
-        return SW_MESSAGE_NEWER;
-    return r->now - stored->arrived < LATE_WITHIN ? SW_MESSAGE_OLDER : SW_MESSAGE_DOUBTFUL;
+        return SW_ORDER_RETURNING;
+    return is_restart ? SW_ORDER_NEWER : SW_ORDER_DOUBTFUL;
 }
 
-void sw_message_refuse_return(struct row *r)
+/* ---- messages that change nothing --------------------------------------------------------- */
+
+static bool is_stated_later(const struct sw_row_version *message, const struct sw_row_version *v)
 {
-    char day[SW_DATE_SIZE], yuan[SW_FEN_SIZE];
-    struct sw_str which = SW_STR("");
-    int64_t fen;
-
-    if (r->ev.has_data && sw_event_amount(&r->ev, &fen))
-        which = sw_arena_printf(r->arena, _(" (%s, %s yuan)"), sw_date_format(r->ev.day, day),
-                                sw_fen_format(fen, yuan));
-    r->plan.is_superseded = true;
-    r->plan.conflict =
-        sw_arena_printf(r->arena,
-                        _("this message%.*s has come before, and a later one has changed its "
-                          "record; it counts only if the county retries it by its number. With "
-                          "stated: or sequence: in the layout, the newer message wins"),
-                        SW_STR_ARG(which))
-            .p;
+    return message->is_dated && message->stated > v->stated;
 }
+
+static bool is_later(const struct sw_row_version *message, const struct sw_row_version *v)
+{
+    return is_stated_later(message, v) || message->sent.number > v->sent.number;
+}
+
+/* Plans a note on the row's current version. `earlier` is the key for SW_ROW_RETURNS_TO, or 0. */
+static void plan_note(struct row *r, uint64_t earlier)
+{
+    struct sw_buf text = {};
+    struct sw_jw w = {.out = &text};
+
+    sw_capture_begin_note(r, r->key, &w);
+    sw_jw_member(&w, SW_ROW_CURRENT, sw_row_id_of(r, r->current.key));
+    if (earlier != 0) {
+        sw_jw_member(&w, SW_ROW_RETURNS_TO, sw_row_id_of(r, earlier));
+        sw_jw_flag(&w, SW_ROW_VOID, !r->ev.has_data);
+    }
+    sw_cloudevent_end(&w);
+    r->plan.note = sw_buf_move(&text, r->arena);
+}
+
+void sw_message_plan_repeat(struct row *r)
+{
+    const struct sw_row_version *v;
+
+    if (r->current.state == SW_RECORD_ABSENT || !sw_row_is_message(r))
+        return;
+    v = sw_version_at(r->e, r->current.index);
+    if (v->sent.is_questioned ||
+        (is_later(&r->place, v) && sw_row_order(r, r->current.index) != SW_ORDER_OLDER))
+        plan_note(r, 0);
+}
+
+bool sw_message_plan_return(struct row *r)
+{
+    const struct sw_found_version earlier =
+        sw_version_find(r->e, sw_row_superseded_version(r), r->place.holder);
+
+    if (r->current.history == NULL || (r->ev.has_data && earlier.history == NULL))
+        return false;
+    plan_note(r, earlier.key);
+    return true;
+}
+
+bool sw_message_note(struct sw_engine *e, const struct sw_envelope *env)
+{
+    const uint32_t i = sw_version_index(e, sw_row_key_in(e, env, SW_ROW_CURRENT));
+    struct sw_row_version message = sw_version_of_sender(e, env);
+    struct sw_row_version *v = i == SW_NONE ? NULL : sw_version_at(e, i);
+    bool was_questioned;
+
+    if (v == NULL)
+        return false;
+    was_questioned = v->sent.is_questioned;
+    v->sent.is_questioned = sw_json_get(env->whole, SW_ROW_RETURNS_TO) != NULL;
+    if (v->sent.is_questioned)
+        return sw_return_ask(e, env, i) || !was_questioned;
+    if (message.stated > e->now / SW_SECOND) /* a future date must not keep out later messages */
+        message.stated = (uint32_t)(e->now / SW_SECOND);
+    if (!is_later(&message, v))
+        return was_questioned;
+    v->sent = message.sent;
+    if (is_stated_later(&message, v)) {
+        v->stated = message.stated;
+        v->is_dated = true;
+    }
+    return true;
+}
+
+/* ---- cancellations ------------------------------------------------------------------------ */
 
 bool sw_message_is_cancelled_ahead(const struct row *r)
 {
@@ -106,4 +169,6 @@ void sw_message_plan_cancellation(struct row *r)
         sw_row_plan_void(r);
     else if (r->current.state == SW_RECORD_ABSENT)
         r->plan.event[r->plan.n++] = r->text; /* it waits for its record */
+    else
+        sw_message_plan_repeat(r);
 }

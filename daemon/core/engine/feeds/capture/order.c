@@ -124,11 +124,21 @@ bool sw_capture_note(struct sw_engine *e, const struct sw_envelope *env)
     return true;
 }
 
+/* Records an SW_ROW_CHANGED event. Returns false if it is no news. */
+static bool note(struct sw_engine *e, const struct sw_envelope *env)
+{
+    if (sw_is_row_change(env))
+        return sw_capture_note(e, env);
+    if (sw_json_get(env->whole, SW_ROW_CURRENT) == NULL)
+        return sw_version_cancel_ahead(e, env);
+    return sw_message_note(e, env) || e->ctx.replaying; /* its record may have been erased */
+}
+
 enum sw_verdict sw_capture_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     uint32_t feed;
 
-    if (!(sw_is_row_change(env) ? sw_capture_note(e, env) : sw_version_cancel_ahead(e, env)))
+    if (!note(e, env))
         return SW_VERDICT_DUPLICATE;
     feed = sw_feed_find(e->rules->schema, env, e->ctx.err);
     if (feed != SW_NONE)

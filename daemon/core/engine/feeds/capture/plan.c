@@ -130,15 +130,21 @@ void sw_capture_plan_deletion(struct row *r)
         sw_row_retract_others(r, 0, false);
 }
 
-void sw_capture_plan_note(struct row *r)
+void sw_capture_begin_note(const struct row *r, uint64_t key, struct sw_jw *w)
 {
     const struct sw_str feed = sw_str_sub(r->env.source, strlen(SW_TABLE_SOURCE), r->env.source.n);
+
+    sw_cloudevent_begin(w, sw_row_id_of(r, key), r->env.source, SW_STR(SW_ROW_CHANGED),
+                        sw_arena_printf(r->arena, "feed/%.*s", SW_STR_ARG(feed)));
+    sw_row_put_sender(r, w);
+}
+
+void sw_capture_plan_note(struct row *r)
+{
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
 
-    sw_cloudevent_begin(&w, sw_row_id_of(r, r->change.row), r->env.source, SW_STR(SW_ROW_CHANGED),
-                        sw_arena_printf(r->arena, "feed/%.*s", SW_STR_ARG(feed)));
-    sw_row_put_sender(r, &w);
+    sw_capture_begin_note(r, r->change.row, &w);
     sw_cloudevent_end(&w);
     r->plan.event[r->plan.n++] = sw_buf_move(&text, r->arena);
 }

@@ -161,14 +161,6 @@ export function useRefused(args) {
     setDone(old => [...old, ...numbers.slice(0, done_count)]);
     return done_count < some.length ? '系统正忙，剩下的请再点一次。' : '已记下，不再导入。';
   }
-  /** @type {(row: Item<'event/rejected'>) => Promise<string>} */
-  async function takeMessage({ number }) {
-    const { done_count, ended_count } = await post('event/retry', { numbers: [number] });
-    if (!ended_count)
-      return done_count ? '还是没能收下，请退回部门重报。' : '系统正忙，请再点一次。';
-    setDone(old => [...old, number]);
-    return '已收下。这以后又报来的更正，仍然算数。';
-  }
   /** @type {(row: Item<'event/rejected'>) => Problem} */
   function problemOf(row) {
     /** @param {number[]} numbers */
@@ -191,23 +183,18 @@ export function useRefused(args) {
         `,
         actions: drop('不用再管'),
       };
-    const isDoubt = row.kind.name === 'superseded';
     if (!row.cells)
       return {
         id,
         who: html`${row.feed}<small class="below">${minute(row.at)}</small>`,
         what: html`
           <span class="bad">${row.kind.label}</span>
-          ${isDoubt && html`<small class="below">可能是重发的，也可能是又改回去了，请问一下部门。现在还按更正以后的算。</small>`}
           <details class="dim" translate="no">
             <summary>给部门看的原因</summary>
             ${row.event_id} ${row.detail}
           </details>
         `,
-        actions: [
-          isDoubt && html`<${Action} label="是改回去了，收下" run=${() => takeMessage(row)} />`,
-          drop('不要这一条'),
-        ],
+        actions: drop('不要这一条'),
       };
     const person = row.cells.find(c => /姓名|申请人/.test(c.title));
     const isOpen = opened === row.number;

@@ -59,27 +59,27 @@ function stateOf({ state, decided_by, approved_by, reason, lacking_count, expire
 }
 
 /**
- * The two answers to the question whether two records are one.
- * @param {{item: ReviewItem}} props
+ * The answers to the program's questions about records, by kind. The first approves.
+ * @type {Record<string, [string, string] | undefined>}
  */
-const SameRecord = ({ item: { review = 0, revision } }) => html`
-  <${Action}
-    main
-    label="是同一笔，去掉前一笔"
-    run=${() => act('review/approve', { review, revision })}
-  />${' '}
-  <${Action}
-    label="是两笔，都算"
-    run=${() => act('review/decline', { review, reason: '是两笔' })}
-  />
+const ANSWERS = {
+  same_record: ['是同一笔，去掉前一笔', '是两笔，都算'],
+  changed_back: ['不是重发，按这次报的算', '是重发的，不用改'],
+};
+
+/** @param {{item: ReviewItem, answers: [string, string]}} props */
+const Question = ({ item: { review = 0, revision }, answers: [yes, no] }) => html`
+  <${Action} main label=${yes} run=${() => act('review/approve', { review, revision })} />${' '}
+  <${Action} label=${no} run=${() => act('review/decline', { review, reason: no })} />
 `;
 
 /** @param {ReviewItem} item */
 function actionsOf(item) {
   const { review, kind, is_proposal, can_decide } = item;
   const more = moreActions[kind.name];
+  const answers = ANSWERS[kind.name];
   if (can_decide && workPages[kind.name]) return html`<a href=${workPages[kind.name]}>去办理</a>`;
-  if (kind.name === 'same_record' && can_decide) return html`<${SameRecord} item=${item} />`;
+  if (answers && can_decide) return html`<${Question} item=${item} answers=${answers} />`;
   if (item.can_move) return html`<a href="#assign/${review}">记错了，换一户</a>`;
   if (is_proposal) return html`<a href="#review/${review}">${can_decide ? '去审批' : '查看'}</a>`;
   if (kind.name === 'change')
