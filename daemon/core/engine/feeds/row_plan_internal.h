@@ -26,8 +26,9 @@ struct row {
     struct sw_capture change;        /* if `is_change` */
     bool is_change;                  /* it has been captured from a database's log */
     bool is_subscribed;
-    bool replaces;                /* its plan puts it in the place of a record that counts */
-    bool is_reduced;              /* refunds have been deducted from its amounts */
+    bool replaces;      /* its plan puts it in the place of a record that counts */
+    bool is_reduced;    /* refunds have been deducted from its amounts */
+    uint64_t gross_key; /* of a superseded version that equals the row before that, or 0 */
     struct sw_table_match *table; /* or NULL */
     struct sw_row_plan plan;
 };
@@ -53,6 +54,8 @@ void sw_row_retract_others(struct row *r, uint64_t spared, bool is_refund);
 /* Plans the retraction of the row's stored event, which must be in effect. Plans none if the row
  * belongs to a subscription, or if the cancellation is older than that event. */
 void sw_row_plan_void(struct row *r);
+/* Reads r->text into the row's `env`, `ev` and `place`. Returns false if it is no valid event. */
+bool sw_row_read(struct row *r);
 /* Replaces an attribute of the row's event by a JSON text, or removes it if that is empty. */
 void sw_row_set(struct row *r, const char *attribute, struct sw_str json);
 /* Sets an attribute of the row's event to the id of an event key. */
@@ -94,7 +97,7 @@ bool sw_row_is_outdated(const struct row *r);
 
 /* Does nothing, because a decision is not replayed: the service logs sw_question_outcome(). */
 void sw_question_approve(struct sw_engine *e, const struct sw_review_item *item);
-/* Returns words such as "张三在2026-05-08的医疗费结算30000元". `st` may be NULL, and `fen` 0. */
+/* Returns words such as "张三在2026-05-08的医疗费结算30000元". `st` may be NULL, and `fen` -1. */
 struct sw_str sw_record_words(struct sw_engine *e, const struct sw_found_version *f,
                               const struct sw_stream *st, sw_day on, int64_t fen);
 
@@ -168,6 +171,8 @@ void sw_message_plan_cancellation(struct row *r);
 
 #define SW_RETURN_REVIEW "changed_back"
 
+/* Refuses a refund, and returns true, if such an item waits for the bill's current version. */
+bool sw_return_holds_refund(struct row *refund, const struct row *bill);
 /* Returns the events that carry out an approved item of that kind, whose details are given. */
 struct sw_row_plan sw_return_outcome(const struct sw_engine *e, const struct sw_review_item *item,
                                      const struct sw_json *details, struct sw_arena *arena);

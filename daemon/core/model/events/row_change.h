@@ -23,12 +23,24 @@
 #define SW_ROW_SEQUENCE "rowsequence"
 #define SW_ROW_COUNTER  "rowcounter"
 #define SW_ROW_ARRIVED  "rowarrived"
+/* Of a numbered one: how far its counter has got since it last began, if that is known. */
+#define SW_ROW_COUNTED "rowcounted"
 /* Of an SW_ROW_CHANGED event for a message that changes nothing: the id of its record's current
  * version. */
 #define SW_ROW_CURRENT "rowcurrent"
 /* Of such an event, if the message says what an earlier version said: that version's id. The event
  * that brings those contents back has it too. */
 #define SW_ROW_RETURNS_TO "rowreturnsto"
+/* A boolean beside it: that version has the message's amounts before its refunds are deducted. */
+#define SW_ROW_GROSS "rowgross"
+
+enum { SW_RESTART_MAX = 10 /* the highest number by which a restart of a counter is recognised */ };
+
+/* Checks whether two sequence numbers are too far apart for one of them to be merely late. */
+static inline bool sw_sequence_is_far_below(int64_t low, int64_t high)
+{
+    return low <= high / 2 && high - low > 100;
+}
 
 /* The values of `before` and `after` that are no hashes. */
 enum { SW_IMAGE_UNKNOWN, SW_IMAGE_ABSENT };

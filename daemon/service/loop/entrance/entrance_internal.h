@@ -28,7 +28,8 @@ struct incoming {
     /* What the stages have found, in their order. */
     struct sw_feed_rows *messages; /* the rows of each of the feed's own messages in the body */
     size_t n_messages;
-    bool has_news; /* one of those rows has been stored */
+    bool has_news;  /* one of those rows has been stored */
+    bool is_repeat; /* all of them were known */
     struct sw_tidied tidied;
     bool is_text;                /* it has passed sw_entrance_check_text() */
     struct sw_envelope by_names; /* a row's event, before its names are replaced by ids */
@@ -188,6 +189,8 @@ enum stage_result sw_incoming_ignore(struct incoming *in, const char *reason);
 /* Marks an event's sequence number, if it has one, as received. The number stays missing if the
  * event was garbled or is left unresolved. */
 entrance_stage sw_entrance_note_sequence;
+/* Returns the value of SW_ROW_COUNTED for one of in->messages, or 0. */
+int64_t sw_entrance_counted(const struct incoming *in, const struct sw_feed_rows *m);
 
 /* ---- rejected.c --------------------------------------------------------------------------- */
 

@@ -7,6 +7,7 @@
 #include "base/os/log.h"
 #include "base/ranges.h"
 #include "base/text/utf8.h"
+#include "core/model/events/row_change.h"
 #include "entrance_internal.h"
 #include <shouwang/base/mem.h>
 #include <stdlib.h>
@@ -14,7 +15,6 @@
 enum {
     PUBLISHERS_MAX = 1000, /* the most publishers per feed whose sequence numbers are tracked */
     NAME_MAX_BYTES = 256,
-    RESTART_MAX = 10, /* the highest number by which a restart of a counter is recognised */
     /* The most ranges of missing sequence numbers per feed. At this limit, a number that arrives in
      * the middle of a range is not removed from it, because that would split the range. */
     GAPS_MAX = 4096
@@ -164,8 +164,35 @@ static void count_from(struct gaps *g, int64_t first)
     sw_ranges_add(&g->missing, first, SW_RANGE_OPEN);
 }
 
+/* Checks whether a new message with this number would show that its counter has begun again. */
+static bool may_restart(const struct gaps *g, int64_t n)
+{
+    return n <= SW_RESTART_MAX && sw_ranges_find(&g->missing, n) == NULL;
+}
+
+/* Returns the highest number since the counter last began. */
+static int64_t highest_of(const struct gaps *g)
+{
+    return g->missing.at[g->missing.n - 1].first - 1;
+}
+
+int64_t sw_entrance_counted(const struct incoming *in, const struct sw_feed_rows *m)
+{
+    const struct gaps *g;
+
+    /* Numbers are noted when the whole input is answered. */
+    if (in->offer.is_retry || m != in->messages || m->sequence <= 0)
+        return 0;
+    g = find(in->service, in->offer.feed,
+             sw_service_pseudonymise(in->service, m->counter, in->arena));
+    if (g == NULL || sw_sequence_is_far_below(highest_of(g), m->sequence))
+        return 0;
+    return may_restart(g, m->sequence) || m->sequence > highest_of(g) ? m->sequence : highest_of(g);
+}
+
 /* Notes the number of a feed's own message. Its sender has begun to count before the county
- * subscribed, and may begin again: a new message then has a low number that has come before. */
+ * subscribed, and may begin again: a new message then has a low number that has come before. A
+ * repeat from before that must not make all the numbers up to its own look missing. */
 static void note_message(const struct incoming *in, const struct sw_feed_rows *m)
 {
     struct sw_service *p = in->service;
@@ -178,8 +205,9 @@ static void note_message(const struct incoming *in, const struct sw_feed_rows *m
         return;
     name = sw_service_pseudonymise(p, m->counter, in->arena);
     g = find(p, o->feed, name);
-    is_first = g == NULL || (m->sequence <= RESTART_MAX && in->has_news && !o->is_retry &&
-                             sw_ranges_find(&g->missing, m->sequence) == NULL);
+    if (g != NULL && in->is_repeat && sw_sequence_is_far_below(highest_of(g), m->sequence))
+        return;
+    is_first = g == NULL || (in->has_news && !o->is_retry && may_restart(g, m->sequence));
     if (g == NULL)
         g = follow(p, o->feed, name);
     if (g != NULL && is_first)

@@ -173,6 +173,10 @@ static struct sw_str with_order(struct sw_str event, const struct incoming *in,
         return event;
     sw_jw_object(&w);
     if (rows->sequence > 0) {
+        const int64_t counted = sw_entrance_counted(in, rows);
+
+        if (counted > 0)
+            sw_jw_member_int(&w, SW_ROW_COUNTED, (uint32_t)counted);
         sw_jw_member_int(&w, SW_ROW_SEQUENCE, (uint32_t)rows->sequence);
         sw_jw_member_int(
             &w, SW_ROW_COUNTER,
@@ -229,6 +233,7 @@ static enum stage_result answer(struct tally *t, const struct sw_json *first)
         sw_service_later(in->service, &in->offer, t->later.p);
         return STAGE_ANSWERED;
     }
+    in->is_repeat = t->refused == 0 && t->accepted > 0 && !in->has_news;
     if (t->refused == 0)
         return in->has_news ? sw_incoming_confirm(in, t->pending)
                             : sw_incoming_ignore(in, t->accepted > 0 ? "" : SW_PASSED_OVER);

@@ -5,7 +5,7 @@
 cd "$work" || exit 1
 
 clock_at "2026-12-15 10:00"
-start_county 24
+start_county 29
 layout() { # layout FEED MESSAGES [AMOUNT'S PATHS]
     printf '%s\n' "feed: $1" "event: medical.bill" "messages: $2" "subject: {idno: who}" "time: day" "key: [no]" \
         "cancelled: [{header: state, is: [void]}]" "fields: {self_paid: {header: ${3:-paid}}}" >"rules/feeds/$1.yaml"
@@ -108,6 +108,15 @@ before=$(db 'select count(*) from event')
 like "$({ bill 5012 V 22 3000 && void 5016 W; } | send) $(db 'select count(*) from event')" \
     "2 known already, 0 refused $before" "such a repeat is logged once"
 
+# ---- a small counter that begins again -----------------------------------------------------------
+layout station '{sequence: n}'
+shouwang rules reload >>setup.log 2>&1
+{ bill 41 X 25 3000 && bill 42 Y 26 3000 && bill 1 X 25 30 && bill 2 Y 26 5000; } | send station >/dev/null
+is "$(costs 25 26)" "30 5000" "its first numbers correct what came just before"
+{ bill 900 Z 25 7 && bill 1 Z 25 8 && bill 900 Z 25 7; } | send station >/dev/null
+is "$(costs 25) $(items feed gaps | jq -r 'select(.feed == "station").missing_ranges')" "38 2-" \
+    "a repeat from before makes no numbers missing"
+
 # ---- refunds that are sent again with other values -----------------------------------------------
 layout clinic '{sequence: n}'
 printf '%s\n' "reverses: of" "refunds: true" >>rules/feeds/clinic.yaml
@@ -133,6 +142,25 @@ is "$(costs 17)" 850 "it counts under a new number"
 { bill 0 R 20 800 && bill 0 R 20 900 && refund R1 R 20 900 09; } | send >/dev/null
 like "$(refund R1 R 20 900 10 | send) $(costs 20)" "1 known already, 0 refused 0" "a whole refund is repeated"
 like "$(refund R1 R 20 90 09 | send)" "1 refused" "and is listed if it turns out to be partial"
+
+day() { bill 0 RA 27 3000 && bill 0 RA 27 300 && refund RA1 RA 27 100 09; }
+like "$({ day && day; } | send) $(costs 27) $(questions .review)." "3 known already, 0 refused 200 ." \
+    "a bill that was corrected before its refund is recognised when it comes again"
+bill 0 RA 27 3000 | send >/dev/null
+like "$(refund RA2 RA 27 500 09 | send) $(questions .summary | grep -o '[0-9]*元' | xargs)" "1 refused 3000元 200元" \
+    "a refund is listed while the county is asked about its bill"
+answer approve
+is "$(costs 27)" 2900 "a bill that has changed back keeps its refunds"
+like "$({ refund RA2 RA 27 500 09 && bill 0 RA 27 3000; } | send) $(costs 27)" "1 stored, 1 known already, 0 refused 2400" \
+    "and takes the listed one when that is sent again"
+{ bill 0 RB 28 3000 && bill 0 RB 28 3000 void && bill 0 RB 28 3000 && refund RB1 RB 28 100 09; } | send >/dev/null
+answer approve
+refund RB1 RB 28 100 09 | send >/dev/null
+is "$(costs 28)" 2900 "and so does a cancelled bill that is valid again"
+{ bill 0 RC 29 3000 && bill 0 RC 29 0 && bill 0 RC 29 3000; } | send >/dev/null
+like "$(questions .summary)" "结算0元" "a question states an amount of nothing"
+answer decline
+like "$(refund RC1 RC 29 100 09 | send)" "1 stored" "once it is answered, refunds are taken"
 
 is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
     "a person's events include those that came under the identity number"

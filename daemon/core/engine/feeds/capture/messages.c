@@ -2,8 +2,9 @@
  * has only the record's key.
  *
  * Such a message has no place in a log, but may have its sender's sequence number. A lower number
- * may be late, or the counter may have begun again. A number that is far lower means the second,
- * and one that follows within the hour the first. Anything else is a doubt.
+ * may be late, or the counter may have begun again. It has if the number is far lower, or if the
+ * entrance has seen it start over. Otherwise one that follows within the hour is late, and anything
+ * else is a doubt.
  *
  * A message that changes nothing is logged as a note if it makes the stored version newer, so that
  * a late message cannot undo it. returns.c has the notes about those that may change something. */
@@ -11,7 +12,6 @@
 #include "core/engine/feeds/row_plan_internal.h"
 #include "core/model/events/cloudevent.h"
 
-enum { RESTART_DISTANCE = 100 };
 #define LATE_WITHIN (3600 * SW_SECOND)
 
 struct sw_row_arrival sw_row_arrival_of(const struct sw_engine *e, const struct sw_envelope *env)
@@ -43,6 +43,16 @@ static bool is_repeat(const struct row *r)
     return false;
 }
 
+/* Checks whether the row's counter has begun again since it gave the higher number `stored`. A
+ * close one may only look like that, because the first numbers came out of order. */
+static bool has_restarted(const struct row *r, uint32_t stored)
+{
+    const int64_t counted = sw_json_int(r->env.whole, SW_ROW_COUNTED);
+
+    return sw_sequence_is_far_below(r->place.sent.number, stored) ||
+           (counted > 0 && counted < stored && stored - r->place.sent.number > SW_RESTART_MAX);
+}
+
 enum sw_row_order sw_message_order(const struct row *r, uint32_t index)
 {
     const struct sw_row_arrival *own = &r->place.sent, *stored = &sw_version_at(r->e, index)->sent;
@@ -57,8 +67,7 @@ enum sw_row_order sw_message_order(const struct row *r, uint32_t index)
         return SW_ORDER_OLDER;
     if (own->number > stored->number)
         return SW_ORDER_NEWER;
-    is_restart =
-        own->number <= stored->number / 2 && stored->number - own->number > RESTART_DISTANCE;
+    is_restart = has_restarted(r, stored->number);
     if (!is_restart && r->now - stored->arrived < LATE_WITHIN)
         return SW_ORDER_OLDER;
     if (sw_row_was_superseded(r))
@@ -89,6 +98,7 @@ static void plan_note(struct row *r, uint64_t earlier)
     if (earlier != 0) {
         sw_jw_member(&w, SW_ROW_RETURNS_TO, sw_row_id_of(r, earlier));
         sw_jw_flag(&w, SW_ROW_VOID, !r->ev.has_data);
+        sw_jw_flag(&w, SW_ROW_GROSS, r->gross_key != 0);
     }
     sw_cloudevent_end(&w);
     r->plan.note = sw_buf_move(&text, r->arena);

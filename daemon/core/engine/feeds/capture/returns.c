@@ -5,7 +5,9 @@
  * copies the earlier version from the history. Any further message about the record ends the
  * question, so a sender that repeats all its messages in order leaves none behind.
  *
- * The item's key is that of the record's current version. A refund of the record ends it too. */
+ * The item's key is that of the record's current version. A new refund is refused while the item
+ * waits, because it could be deducted from the wrong amount. */
+#include "base/text/i18n.h"
 #include "core/engine/feeds/row_plan_internal.h"
 #include "core/engine/state/review_items.h"
 #include "core/model/events/cloudevent.h"
@@ -15,6 +17,7 @@ struct question {
     struct sw_found_version current;
     struct sw_found_version earlier; /* not used if `cancels` */
     bool cancels;                    /* the message is a cancellation that has come before */
+    bool is_gross;                   /* see SW_ROW_GROSS */
 };
 
 static struct sw_found_version find(const struct sw_engine *e, uint64_t key)
@@ -31,7 +34,8 @@ static struct question question_of(const struct sw_engine *e, const struct sw_re
 
     (void)sw_match_id_parse(sw_json_text(details, "earlier"), &earlier);
     return (struct question){find(e, item->key), find(e, earlier),
-                             sw_json_is_true(details, "cancels")};
+                             sw_json_is_true(details, "cancels"),
+                             sw_json_is_true(details, "is_gross")};
 }
 
 /* Reads a version from its history, whether it counts or not. Returns false if it is not there. */
@@ -63,6 +67,7 @@ bool sw_return_ask(struct sw_engine *e, const struct sw_envelope *env, uint32_t 
     sw_jw_member(&w, "source", env->source);
     sw_jw_member(&w, "earlier", sw_str(earlier));
     sw_jw_flag(&w, "cancels", sw_json_is_true(env->whole, SW_ROW_VOID));
+    sw_jw_flag(&w, "is_gross", sw_json_is_true(env->whole, SW_ROW_GROSS));
     sw_jw_end(&w);
     details = sw_buf_move(&text, &e->arena);
     open = sw_review_find_key(e, SW_RETURN_REVIEW, f.key);
@@ -76,6 +81,22 @@ bool sw_return_ask(struct sw_engine *e, const struct sw_envelope *env, uint32_t 
     if (!sw_is_area(f.holder))
         item.household = f.holder;
     sw_review_add(e, item, details, SW_STR(""));
+    return true;
+}
+
+bool sw_return_holds_refund(struct row *refund, const struct row *bill)
+{
+    const struct sw_review_item *item;
+
+    if (bill->current.state == SW_RECORD_ABSENT ||
+        !sw_version_at(bill->e, bill->current.index)->sent.is_questioned)
+        return false;
+    item = sw_review_find_key(bill->e, SW_RETURN_REVIEW, bill->current.key);
+    if (item == NULL || item->state != SW_REVIEW_WAITING)
+        return false;
+    refund->plan.conflict =
+        _("the bill of this refund has come again with earlier contents, and the county has yet to "
+          "say which count; send the refund again after that");
     return true;
 }
 
@@ -113,7 +134,10 @@ static void add_copy(struct row *r, const struct question *q, const struct sw_ev
     sw_jw_key(&w, "data");
     sw_jw_value(&w, sw_row_data_of(r, record));
     sw_jw_end(&w);
-    r->plan.event[r->plan.n++] = sw_buf_move(&text, r->arena);
+    r->text = sw_buf_move(&text, r->arena);
+    if (q->is_gross && sw_row_read(r))
+        sw_row_deduct_refunds(r);
+    r->plan.event[r->plan.n++] = r->text;
 }
 
 struct sw_row_plan sw_return_outcome(const struct sw_engine *e, const struct sw_review_item *item,
@@ -122,6 +146,7 @@ struct sw_row_plan sw_return_outcome(const struct sw_engine *e, const struct sw_
     const struct question q = question_of(e, item, details);
     struct row r = {.e = e,
                     .arena = arena,
+                    .now = e->now,
                     .env.source = sw_json_text(details, "source"),
                     .place.holder = q.earlier.history == NULL ? SW_NONE : q.earlier.holder};
     const struct sw_row_version *current = sw_version_at(e, q.current.index);
@@ -129,6 +154,7 @@ struct sw_row_plan sw_return_outcome(const struct sw_engine *e, const struct sw_
     uint64_t corrected = 0;
 
     r = sw_row_against(&r, sw_version_key(e, current->first));
+    r.number = r.key;
     if (!q.cancels) {
         if (!read_version(e, &q.earlier, arena, &record))
             return r.plan;
@@ -159,12 +185,12 @@ void sw_return_inherit(const struct sw_engine *e, const struct sw_envelope *env,
 static struct sw_str words_of(struct sw_engine *e, const struct sw_found_version *f)
 {
     struct sw_event record;
-    int64_t fen = 0;
+    int64_t fen;
 
     if (!read_version(e, f, &e->arena, &record))
         return SW_STR("一条记录");
-    (void)sw_event_amount(&record, &fen);
-    return sw_record_words(e, f, record.stream, record.day, fen);
+    return sw_record_words(e, f, record.stream, record.day,
+                           sw_event_amount(&record, &fen) ? fen : -1);
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)

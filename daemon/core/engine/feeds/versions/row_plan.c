@@ -38,12 +38,21 @@ static bool read_event(struct row *r)
            r->ev.missing.n > 0;
 }
 
+bool sw_row_read(struct row *r)
+{
+    struct sw_err err;
+
+    if (sw_envelope_read(r->arena, r->text, &r->env, &err) != SW_ACCEPTED || !read_event(r))
+        return false;
+    r->place = sw_version_of_event(r->e, &r->env, &r->ev);
+    return true;
+}
+
 void sw_row_set(struct row *r, const char *attribute, struct sw_str json)
 {
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     struct row changed = *r;
-    struct sw_err err;
 
     sw_jw_object(&w);
     for (const struct sw_json *m = r->env.whole->first; m != NULL; m = m->next) {
@@ -58,11 +67,8 @@ void sw_row_set(struct row *r, const char *attribute, struct sw_str json)
     }
     sw_jw_end(&w);
     changed.text = sw_buf_move(&text, r->arena);
-    if (sw_envelope_read(r->arena, changed.text, &changed.env, &err) != SW_ACCEPTED ||
-        !read_event(&changed))
-        return;
-    changed.place = sw_version_of_event(r->e, &changed.env, &changed.ev);
-    *r = changed;
+    if (sw_row_read(&changed))
+        *r = changed;
 }
 
 void sw_row_set_id(struct row *r, const char *attribute, uint64_t key)
@@ -236,6 +242,7 @@ struct row sw_row_against(const struct row *r, uint64_t key)
     struct row out = *r;
 
     out.key = key;
+    out.gross_key = 0;
     out.newest = sw_version_newest(r->e, sw_version_index(r->e, key));
     out.current = (struct sw_found_version){0};
     out.is_subscribed = false;
@@ -647,11 +654,23 @@ static void plan_change(struct row *r)
     sw_row_retract_others(r, corrected, false);
 }
 
+/* Deducts a bill's refunds. A version that was corrected before they came still has its whole
+ * amounts, and has to be recognised by those. */
+static void deduct_refunds(struct row *r)
+{
+    const struct row gross = *r;
+    uint32_t index;
+
+    sw_row_deduct_refunds(r);
+    if (r->is_reduced && (index = sw_row_superseded_version(&gross)) != SW_NONE)
+        r->gross_key = sw_version_key(r->e, index);
+}
+
 static void plan_report(struct row *r)
 {
     if (r->origin != ROW_OF_FILE && sw_json_is_true(r->env.whole, SW_ROW_REFUNDED))
         return;
-    sw_row_deduct_refunds(r);
+    deduct_refunds(r);
     if (!is_refunded(r)) {
         if (r->current.state == SW_RECORD_LIVE && sw_row_is_unchanged(r))
             plan_repeat(r);

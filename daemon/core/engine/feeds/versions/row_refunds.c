@@ -493,7 +493,7 @@ static void plan_void(struct row *r)
                                  "retract the file that brought the refund");
         return;
     }
-    if (r->origin == ROW_OF_FILE && of.is_subscribed)
+    if ((r->origin == ROW_OF_FILE && of.is_subscribed) || sw_return_holds_refund(r, &of))
         return;
     sw_row_set_id(&note, "id", void_key(r, f));
     sw_row_set(&note, SW_NEEDS_ORIGINAL, SW_STR(""));
@@ -526,6 +526,8 @@ bool sw_row_plan_refund(struct row *r)
     if (kind >= SW_REFUND_UNNAMED && r->current.state < SW_RECORD_REVERSED &&
         (r->origin == ROW_OF_FILE || r->is_change || kind == SW_REFUND_UNNAMED_PART))
         of = sw_row_against(r, likeliest_bill(r, fen));
+    if (sw_return_holds_refund(r, &of))
+        return true;
     if (of.current.state != SW_RECORD_LIVE)
         return plan_without_bill(r, kind, is_id_taken);
     if (!sw_row_has_same_person(&of) || (r->origin == ROW_OF_FILE && of.is_subscribed) ||

@@ -232,6 +232,7 @@ struct sw_row_version sw_version_of_event(const struct sw_engine *e, const struc
     if (field != SW_NONE && ev->value[field].kind == SW_KPERSON)
         v.person = (uint32_t)ev->value[field].i;
     v.subject = (uint32_t)sw_siphash(e->registry.key, env->subject.p, env->subject.n);
+    sw_return_inherit(e, env, &v);
     return v;
 }
 
@@ -308,7 +309,6 @@ void sw_row_note(struct sw_engine *e, const struct sw_envelope *env, const struc
     place = sw_version_of_event(e, env, ev);
     if (place.stated > e->now / SW_SECOND) /* a future date must not keep out later tables */
         place.stated = (uint32_t)(e->now / SW_SECOND);
-    sw_return_inherit(e, env, &place);
     /* A pending row is noted again when its person is registered, which is no new arrival. */
     if (ev->has_data && (v->subject == 0 || v->holder != SW_NONE || v->is_voided))
         v->sent = place.sent;

@@ -25,6 +25,8 @@ uint64_t sw_row_equal_key(const struct row *r)
 
 uint32_t sw_row_superseded_version(const struct row *r)
 {
+    if (r->gross_key != 0)
+        return sw_version_index(r->e, r->gross_key);
     for (uint32_t i = r->newest; i != SW_NONE; i = sw_version_before(r->e, i)) {
         const enum sw_record_state state = sw_version_find(r->e, i, r->place.holder).state;
 

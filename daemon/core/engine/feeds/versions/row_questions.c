@@ -200,7 +200,7 @@ struct sw_str sw_record_words(struct sw_engine *e, const struct sw_found_version
 
     return sw_arena_printf(&e->arena, "%.*s在%s的%.*s%s%s", SW_STR_ARG(who),
                            sw_date_format(on, day), SW_STR_ARG(what),
-                           fen > 0 ? sw_fen_format(fen, yuan) : "", fen > 0 ? "元" : "");
+                           fen >= 0 ? sw_fen_format(fen, yuan) : "", fen >= 0 ? "元" : "");
 }
 
 static struct sw_str words_of(struct sw_engine *e, const struct sw_review_item *item,
@@ -211,7 +211,7 @@ static struct sw_str words_of(struct sw_engine *e, const struct sw_review_item *
     const struct side s = side_in(details, which);
     const struct sw_found_version f = find_side(e, item, s);
 
-    return sw_record_words(e, &f, st, s.day, s.fen);
+    return sw_record_words(e, &f, st, s.day, s.fen > 0 ? s.fen : -1);
 }
 
 static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *item)
