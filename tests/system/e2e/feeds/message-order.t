@@ -5,7 +5,7 @@
 cd "$work" || exit 1
 
 clock_at "2026-12-15 10:00"
-start_county 29
+start_county 33
 layout() { # layout FEED MESSAGES [AMOUNT'S PATHS]
     printf '%s\n' "feed: $1" "event: medical.bill" "messages: $2" "subject: {idno: who}" "time: day" "key: [no]" \
         "cancelled: [{header: state, is: [void]}]" "fields: {self_paid: {header: ${3:-paid}}}" >"rules/feeds/$1.yaml"
@@ -72,7 +72,7 @@ like "$(questions .summary)" "300元，已经作废" "a person is asked about a 
 answer approve
 is "$(costs 16) $(questions .review)" "300 " "and can bring it back"
 void 0 N | send pharmacy >/dev/null
-like "$(costs 16) $(questions .summary | grep -o 又报来作废)" "300 又报来作废" "its second cancellation is a question too"
+like "$(costs 16) $(questions .summary | grep -o 又来作废)" "300 又来作废" "its second cancellation is a question too"
 restart
 answer approve
 is "$(costs 16)" 0 "which outlasts a restart"
@@ -113,6 +113,8 @@ layout station '{sequence: n}'
 shouwang rules reload >>setup.log 2>&1
 { bill 41 X 25 3000 && bill 42 Y 26 3000 && bill 1 X 25 30 && bill 2 Y 26 5000; } | send station >/dev/null
 is "$(costs 25 26)" "30 5000" "its first numbers correct what came just before"
+{ bill 20 XA 33 3000 && bill 1 XB 33 1 && bill 12 XA 33 5000; } | send station >/dev/null
+is "$(costs 33)" 5001 "and so does a later one that is close to the stored number"
 { bill 900 Z 25 7 && bill 1 Z 25 8 && bill 900 Z 25 7; } | send station >/dev/null
 is "$(costs 25) $(items feed gaps | jq -r 'select(.feed == "station").missing_ranges')" "38 2-" \
     "a repeat from before makes no numbers missing"
@@ -161,6 +163,24 @@ is "$(costs 28)" 2900 "and so does a cancelled bill that is valid again"
 like "$(questions .summary)" "结算0元" "a question states an amount of nothing"
 answer decline
 like "$(refund RC1 RC 29 100 09 | send)" "1 stored" "once it is answered, refunds are taken"
+
+# ---- a bill that is refunded in full, and charged again under its number -------------------------
+numbered() { awk -v n="$1" '{ sub(/"n":0/, "\"n\":" n++) } 1'; } # numbers the messages from $1 on
+charge_twice() { bill 0 "$1" "$2" 3000 && refund "$1" "$1" "$2" 3000 08 && bill 0 "$1" "$2" "$3"; }
+for _ in 1 2; do
+    { charge_twice SA 30 3000 && charge_twice SB 31 2800; } | numbered 6000 | send >/dev/null
+    is "$(costs 30 31) $(questions .review)" "3000 2800 " "a numbered one counts, also when all is sent again"
+    advance 7200
+done
+refund SA SA 30 3000 08 | numbered 6010 | send >/dev/null
+is "$(costs 30)" 0 "it can be refunded again"
+for _ in 1 2; do { bill 0 SC 32 3000 && refund SC1 SC 32 3000 09; } | send >/dev/null; done
+is "$(costs 32) $(questions .review)" "0 " "without numbers, a bill and its refund may come again"
+bill 0 SC 32 3000 | send >/dev/null
+answer approve
+is "$(costs 32)" 3000 "a person is asked if the bill comes alone"
+{ bill 0 SC 32 3000 && refund SC1 SC 32 3000 09 && bill 0 SC 32 3000; } | send >/dev/null
+is "$(costs 32) $(questions .review)" "3000 " "and the old refund does not take it away again"
 
 is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
     "a person's events include those that came under the identity number"

@@ -43,14 +43,16 @@ static bool is_repeat(const struct row *r)
     return false;
 }
 
-/* Checks whether the row's counter has begun again since it gave the higher number `stored`. A
- * close one may only look like that, because the first numbers came out of order. */
+/* Checks whether the row's counter has begun again since it gave the higher number `stored`. One
+ * of the first numbers shows that only if it is not close, since it may also be a late repeat. */
 static bool has_restarted(const struct row *r, uint32_t stored)
 {
     const int64_t counted = sw_json_int(r->env.whole, SW_ROW_COUNTED);
+    const uint32_t own = r->place.sent.number;
 
-    return sw_sequence_is_far_below(r->place.sent.number, stored) ||
-           (counted > 0 && counted < stored && stored - r->place.sent.number > SW_RESTART_MAX);
+    return sw_sequence_is_far_below(own, stored) ||
+           (counted > 0 && counted < stored &&
+            (own > SW_RESTART_MAX || stored - own > SW_RESTART_MAX));
 }
 
 enum sw_row_order sw_message_order(const struct row *r, uint32_t index)

@@ -16,7 +16,7 @@
 struct question {
     struct sw_found_version current;
     struct sw_found_version earlier; /* not used if `cancels` */
-    bool cancels;                    /* the message is a cancellation that has come before */
+    bool cancels;                    /* the message is a cancellation or refund, not the first */
     bool is_gross;                   /* see SW_ROW_GROSS */
 };
 
@@ -203,13 +203,14 @@ static struct sw_str describe(struct sw_engine *e, const struct sw_review_item *
 
     (void)sw_str_drop_front(&feed, SW_TABLE_SOURCE);
     if (q.cancels)
-        return sw_arena_printf(
-            &e->arena,
-            "%.*s，作废过，后来又报了，现在%.*s又报来作废。是又作废了，还是重发的？答复以前照算",
-            SW_STR_ARG(current), SW_STR_ARG(feed));
+        return sw_arena_printf(&e->arena,
+                               "%.*s，取消过，后来又报了。"
+                               "现在%.*s又来作废或退费，是新的，还是重发的？答复以前照算",
+                               SW_STR_ARG(current), SW_STR_ARG(feed));
     if (q.current.state != SW_RECORD_LIVE)
         return sw_arena_printf(
-            &e->arena, "%.*s，已经作废，现在%.*s又报来一次。是恢复了，还是重发的？答复以前不算",
+            &e->arena,
+            "%.*s，已经作废或退费，现在%.*s又报来一次。是恢复了，还是重发的？答复以前不算",
             SW_STR_ARG(earlier), SW_STR_ARG(feed));
     return sw_arena_printf(
         &e->arena,

@@ -23,6 +23,13 @@ uint64_t sw_row_equal_key(const struct row *r)
     return 0;
 }
 
+/* Checks whether a version was ended in the way in which this row, which has no data, ends one. */
+static bool has_ended_alike(const struct row *r, const struct sw_row_version *v)
+{
+    return r->ev.reverses != 0 && !sw_json_is_true(r->env.whole, SW_ROW_VOID) ? v->refunded_by != 0
+                                                                              : v->is_voided;
+}
+
 uint32_t sw_row_superseded_version(const struct row *r)
 {
     if (r->gross_key != 0)
@@ -31,7 +38,8 @@ uint32_t sw_row_superseded_version(const struct row *r)
         const enum sw_record_state state = sw_version_find(r->e, i, r->place.holder).state;
 
         if (state != SW_RECORD_ABSENT && state != SW_RECORD_LIVE &&
-            (r->ev.has_data ? sw_row_equals_version(r, i) : sw_version_at(r->e, i)->is_voided))
+            (r->ev.has_data ? sw_row_equals_version(r, i)
+                            : has_ended_alike(r, sw_version_at(r->e, i))))
             return i;
     }
     return SW_NONE;

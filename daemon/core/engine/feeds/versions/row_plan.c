@@ -332,13 +332,18 @@ static bool follows_partial_refund(const struct row *r)
 }
 
 /* Checks whether a refund stands against the row. A subscription's table overrules a file's refund,
- * and one that it no longer has itself, which only a read can show. */
+ * and one that it no longer has itself, which only a read can show. A department's message may
+ * charge a bill again that it has refunded itself, so its order decides. */
 static bool is_refunded(const struct row *r)
 {
     uint32_t by;
 
     if (r->current.state == SW_RECORD_ABSENT || r->current.state == SW_RECORD_LIVE ||
         follows_partial_refund(r))
+        return false;
+    if (r->origin == ROW_OF_FILE && r->current.state == SW_RECORD_REVERSED &&
+        r->current.history != NULL && sw_row_is_message(r) &&
+        sw_version_at(r->e, r->current.index)->is_of_department)
         return false;
     by = sw_version_at(r->e, r->current.index)->refunded_by;
     return by != 0 &&
@@ -462,9 +467,14 @@ static void plan_reversal(struct row *r)
     if (r->current.state == SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID) &&
         (skip_if_older(r, r->current.index, false) || refuse_if_anothers(r)))
         return;
+    /* A refund that comes again must not take a bill that has been charged again since. */
+    if (r->current.state == SW_RECORD_LIVE && sw_row_is_message(r) &&
+        !sw_json_is_true(r->env.whole, SW_ROW_VOID) && sw_row_was_superseded(r) &&
+        skip_if_older(r, r->current.index, false))
+        return;
     if (r->current.state == SW_RECORD_REVERSED)
         r->plan.held_reversal = r->current.key;
-    if (r->current.state != SW_RECORD_LIVE && sw_json_is_true(r->env.whole, SW_ROW_VOID))
+    if (r->current.state != SW_RECORD_LIVE)
         sw_message_plan_repeat(r);
     if ((r->origin == ROW_OF_FILE && !r->is_subscribed && reverses_as_written(r)) ||
         precedes_bill(r))

@@ -425,9 +425,13 @@ static bool plan_without_bill(struct row *r, enum sw_refund_kind kind, bool is_i
 /* Repeats the events of a stored refund, so that they belong to the row's file too. */
 static void repeat(struct row *r, const struct sw_row_refund *stored)
 {
-    const struct row of = sw_row_against(r, stored->bill);
+    struct row of = sw_row_against(r, stored->bill);
     struct sw_event bill;
 
+    if (of.current.state == SW_RECORD_REVERSED && stored->kind == SW_REFUND_PAIRED) {
+        sw_message_plan_repeat(&of);
+        r->plan.note = of.plan.note;
+    }
     if (stored->event == r->ev.key)
         r->plan.event[r->plan.n++] = r->text;
     if (stored->event != stored->id || stored->kind == SW_REFUND_PAIRED)
