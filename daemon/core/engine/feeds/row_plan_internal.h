@@ -126,6 +126,8 @@ bool sw_row_stated_amount(const struct row *r, int64_t *fen);
 bool sw_row_is_awaited(const struct row *r, int64_t fen);
 /* Checks whether a partial refund of these whole yuan is stored for the row. */
 bool sw_row_has_refund(const struct row *r, int64_t yuan);
+/* Checks whether the row is a refund with an identity that no stored one has. */
+bool sw_row_is_new_refund(const struct row *r);
 /* Returns the data of a stored record, for an event with the subject of the row `r`. */
 const struct sw_json *sw_row_data_of(const struct row *r, const struct sw_event *bill);
 /* Deducts from a bill's amounts the partial refunds that belong to it. */

@@ -181,6 +181,8 @@ answer approve
 is "$(costs 32)" 3000 "a person is asked if the bill comes alone"
 { bill 0 SC 32 3000 && refund SC1 SC 32 3000 09 && bill 0 SC 32 3000; } | send >/dev/null
 is "$(costs 32) $(questions .review)" "3000 " "and the old refund does not take it away again"
+refund SC2 SC 32 3000 10 | send >/dev/null
+is "$(costs 32) $(questions .review)" "0 " "whereas a new one does, without a question"
 
 is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
     "a person's events include those that came under the identity number"

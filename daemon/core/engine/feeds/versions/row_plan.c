@@ -470,7 +470,7 @@ static void plan_reversal(struct row *r)
     /* A refund that comes again must not take a bill that has been charged again since. */
     if (r->current.state == SW_RECORD_LIVE && sw_row_is_message(r) &&
         !sw_json_is_true(r->env.whole, SW_ROW_VOID) && sw_row_was_superseded(r) &&
-        skip_if_older(r, r->current.index, false))
+        !sw_row_is_new_refund(r) && skip_if_older(r, r->current.index, false))
         return;
     if (r->current.state == SW_RECORD_REVERSED)
         r->plan.held_reversal = r->current.key;

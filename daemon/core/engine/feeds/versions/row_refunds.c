@@ -388,6 +388,13 @@ static const struct sw_row_refund *find_stored(const struct row *r, bool *is_id_
     return NULL;
 }
 
+bool sw_row_is_new_refund(const struct row *r)
+{
+    bool is_id_taken;
+
+    return sw_refund_kind_of(&r->env) != SW_REFUND_NONE && find_stored(r, &is_id_taken) == NULL;
+}
+
 /* Gives the row the id of a stored refund that has its number and another date, unless one has its
  * own id. */
 static void adopt_stored_id(struct row *r)
