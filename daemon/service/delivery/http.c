@@ -147,7 +147,8 @@ static void finish(struct sw_http *h, struct transfer *t, CURLcode code)
     curl_easy_getinfo(t->easy, CURLINFO_RESPONSE_CODE, &status);
     curl_easy_getinfo(t->easy, CURLINFO_CONTENT_TYPE, &type);
     r.status = (int)status;
-    r.content_type = sw_str(type == NULL ? "" : type);
+    /* curl's own text goes with the handle, which is freed or reused during the delivery. */
+    r.content_type = sw_arena_str(&t->texts, sw_str(type == NULL ? "" : type));
     r.retry_after = read_retry_after(t->easy, retry_after, sizeof(retry_after));
     if (t->is_malformed) {
         r = (struct sw_http_result){.end = SW_HTTP_NOT_SENT,

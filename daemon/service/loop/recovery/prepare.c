@@ -165,6 +165,7 @@ static void on_exit_of_child(void *service)
     struct sw_service *p = service;
     const int code = sw_subprocess_exit_code(&p->preparation.child);
 
+    sw_subprocess_stop(&p->preparation.child);
     if (code != 0)
         sw_log(SW_LOG_WARN, "store", "a child process gave no result", "exit=%d", code);
     end(p, code == 0);
