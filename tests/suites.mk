@@ -63,11 +63,12 @@ suite_test := $(filter-out $(suite_long),$(suite_all))
 # `make quick` plays these without restarts. Its end-to-end test sends an alert and gets a reply.
 suite_quick := $(stories) tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
 
-# CI runs these under ASan too: the engine, and the scripts that send hostile or broken input. `make
-# check-all` adds the rest, in which the programs mostly start, read the rules and end.
+# CI runs these under ASan too: the engine, and the scripts that send hostile or broken input, or
+# a burst of messages. `make check-all` adds the rest.
 well_formed := engine_arrival_order engine_deadlines engine_explain engine_notices engine_rule_pruning \
                restart_from_store retention store_faults store_migration year
 suite_asan := $(wildcard tests/system/e2e/access/*.t tests/system/e2e/feeds/*.t) $(simulation) \
+              tests/system/e2e/delivery/failing-gateways.t \
               $(filter-out $(well_formed:%=$(B)/tests/unit/%),$(units)) $(filter-out $(suite_long),$(scenarios))
 suite_rest := $(filter-out $(suite_asan),$(suite_all))
 

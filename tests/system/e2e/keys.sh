@@ -30,7 +30,6 @@ send() { (publisher "$@" 2>&1); }
 metric() { curl -fs "http://127.0.0.1:$http_port/metrics" | awk -v m="shouwang_$1" '$1 == m { print $2 }'; }
 metric_is() { test "$(metric "$1")" "$2" "$3"; } # metric_is NAME -gt 0
 peak() { awk '/VmHWM/ { print int($2 / 1024) }' "/proc/$daemon_pid/status"; } # peak memory in MiB
-is_sanitized() { grep -q __asan_init "$build/shouwangd"; } # ASan retains freed memory
 rogue() { "$build/tests/system/e2e/rogue" "$@" <&0 & pids="$pids $!"; }
 
 more_households() { # more_households N: adds one-person households Q0 … to small_county

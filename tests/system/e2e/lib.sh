@@ -94,6 +94,7 @@ done_testing() {
     fi
     echo "1..$count"
 }
+is_sanitized() { grep -q __asan_init "$build/shouwangd"; } # checks whether the build has ASan
 skip_all() { echo "1..0 # SKIP $1"; exit 0; }
 
 # jq 1.6 takes ten times as long to start as gojq. Unlike jq, gojq sorts the keys of an object.

@@ -130,7 +130,7 @@ wait_for metric_is "$cut" -ge $((was + 300))
 ok $? "of 400 strangers who say nothing most are sent away"
 like "$(bill yibao /yibao among P2)" "1 stored" "and a department gets in"
 echo "# up to $before MiB before, $(peak) after"
-is_sanitized || [ $(($(peak) - before)) -lt 200 ]
+is_sanitized || [ $(($(peak) - before)) -lt 200 ] # ASan retains freed memory
 ok $? "none of it filled the memory"
 
 # ---- a connection that outlasts its key ----------------------------------------------------------

@@ -104,7 +104,7 @@ parser=$!
 pids="$pids $parser"
 exec 8>"$work/pipe"
 perl -e 'print pack "LLLLa*", 0, 0, length $ARGV[0], 0, $ARGV[0]' "{\"rules\": \"$work/rules\", \"name\": \"a.csv\", \"size\": 1}" >&8
-if ldd "$build/shouwangd" | grep -q asan; then
+if is_sanitized; then
     ok 0 "# SKIP AddressSanitizer cannot run under the filter"
 else
     filters() { awk '/^Seccomp_filters:/ { print $2 }' "/proc/$1/status"; }

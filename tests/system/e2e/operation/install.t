@@ -149,7 +149,8 @@ is "$(versions)" "$snapshot $snapshot" "a later commit adds its time and hash"
 
 # ---- the package ---------------------------------------------------------------------------------
 
-if command -v dpkg-shlibdeps >/dev/null; then
+# No package provides the library of this compiler's ASan.
+if command -v dpkg-shlibdeps >/dev/null && ! is_sanitized; then
     mkdir "$work/build"
     DESTDIR=$work/build/deb "$top/systemd/package/install" "$build"
     deb=$("$top/systemd/package/deb" "$work/build" 1.2.3)

@@ -54,6 +54,9 @@ if [ -z "${TEST_POSTGRES:-}" ]; then
     wal=$work/data/shouwang.db-wal
     ! is_held
     ok $? "a kill alone is not taken for a loss"
+    # A new WAL is too short for a checkpoint, which would copy the commit that is to be lost.
+    stop_daemon
+    start_daemon || exit 1
     frames=$((($(stat -c %s "$wal") - 32) / 8216))
     house_lost H100422
     lost=$(newest_case)
