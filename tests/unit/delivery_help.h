@@ -127,7 +127,7 @@ static inline void help_rest(struct ev_loop *loop, double seconds)
 struct help_reply {
     bool done;
     struct sw_http_result result;
-    char body[1024], error[256], retry_after[32];
+    char body[1024], error[256], retry_after[32], content_type[128];
 };
 
 /* HTTP callback that copies the result into the struct help_reply in `ctx`. */
@@ -138,6 +138,7 @@ static inline void help_done(void *ctx, const struct sw_http_result *r)
     reply->result = *r;
     snprintf(reply->body, sizeof(reply->body), "%.*s", SW_STR_ARG(r->body));
     snprintf(reply->retry_after, sizeof(reply->retry_after), "%.*s", SW_STR_ARG(r->retry_after));
+    snprintf(reply->content_type, sizeof(reply->content_type), "%.*s", SW_STR_ARG(r->content_type));
     snprintf(reply->error, sizeof(reply->error), "%s", r->error == NULL ? "" : r->error);
     reply->done = true;
 }

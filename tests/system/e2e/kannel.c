@@ -127,6 +127,7 @@ static enum sw_answer send_text(const struct sw_gateways *g, const char *id, con
         note("%s", err.text);
     reply = help_fetch(loop, http, &r);
     reply.result.body = sw_str(reply.body);
+    reply.result.content_type = sw_str(reply.content_type);
     reply.result.error = reply.error;
     o = help_classify(sw_gateway_at(g, 0), &reply.result, &arena);
     snprintf(detail, size, "%.*s", SW_STR_ARG(o.detail));
