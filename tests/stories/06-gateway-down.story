@@ -15,7 +15,9 @@
 03-03 09:55  check
 03-03 09:55  to 工作群: 防返贫预警系统异常：sms通道，发不出消息，可能欠费、断网或证书过期。请联系管理员处理
 
-# The gateway is back. Each text arrives once, and the deadline has not moved.
+# The gateway is back. Each text arrives once, and the deadline has not moved. A search for faults
+# has just found it down, so the fault lasts until the clock moves on.
+03-03 10:00  check
 03-03 10:00  gateway up
 03-03 10:00  to 王干部,赵队长: 红色预警：石桥村一组的李四，住房遭遇火灾，请马上、最迟24小时内入户。
              需帮回“100 1”，已帮2，无风险3，未遇4

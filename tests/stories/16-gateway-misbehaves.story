@@ -18,18 +18,19 @@
 03-03 12:00  check
 
 # A proxy answers 400 to everything. The alert waits and leaves after the repair, but not for the
-# leader, who has been replaced meanwhile. His successor gets all three unanswered alerts.
+# leader, who has been replaced meanwhile. His successor gets all three unanswered alerts, before
+# those have waited five minutes too.
 03-03 14:00  gateway misconfigured
 03-03 14:00  event house.lost household/H1 cause=flood damage=collapsed
 03-03 14:00  to 工作群: 预警（红色）*倒塌*
 03-03 14:00  event case.act case/102 act=opened by=C1
 03-03 14:00  table teams.csv 1 id,name,leader,role,gateway T2,石桥村工作队,C6,team,group
 03-03 14:06  await "put off" case show 102
-03-03 14:20  gateway up
-03-03 14:20  to 王干部: 红色*张三*
-03-03 14:20  to 吴主任: 红色*李四*
-03-03 14:20  to 吴主任: 红色*张三*
-03-03 14:20  to 吴主任: 橙色*王五*
+03-03 14:10  gateway up
+03-03 14:10  to 王干部: 红色*张三*
+03-03 14:10  to 吴主任: 红色*李四*
+03-03 14:10  to 吴主任: 红色*张三*
+03-03 14:10  to 吴主任: 橙色*王五*
 03-03 18:00  end
 
 cases 100..100: orange, open, 王干部, due 03-10 23:59
@@ -39,7 +40,6 @@ cases 102..102: red, open, 王干部, due 03-04 14:00
 log message gateway=sms status=deferred
 log reply case=101 gateway=sms result=unreached
 log message case=101 gateway=sms status=superseded
-log delivery report case=102 gateway=sms status=held
 log delivery report case=102 gateway=sms status=held
 log delivery report case=102 gateway=sms status=held
 log message case=102 gateway=sms status=superseded
