@@ -240,7 +240,7 @@ await test('clerk: find a household by name, phone or number, and export the rol
   await sees(workbench, '走访人：周正，备注：电话问过');
   await workbench.goBack();
   await sees(workbench, '找到1户');
-  assert.doesNotMatch(workbench.url(), /159/);
+  assert.doesNotMatch(workbench.url().replace(/:\d+/, ''), /159/); // the port may have those digits
 });
 
 await test("clerk: read a village's income list, and export it with real names", async () => {
