@@ -31,6 +31,11 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             delivery/sms-templates delivery/vendor-gateways \
             feeds/changing-rows feeds/counted-once feeds/same-record \
             feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \
+            feeds/benefit-lists feeds/message-order feeds/own-messages feeds/own-tables \
+            access/secured-endpoint corrections/shared-files harness/build-output harness/no-servers \
+            operation/postgres operation/released privacy/no-numbers-at-rest \
+            register/saying-nothing register/staff-stay-one-person reports/why-everything \
+            rules/restored-type \
             feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
             feeds/refused-rows feeds/sequence-gaps feeds/subscribe feeds/table-properties \
             feeds/upload-preview feeds/workbooks feeds/zeromq-connections harness/check-all \
@@ -51,8 +56,8 @@ long_e2e := access/audit access/input-limits access/login-clock access/login-lim
             rules/rule-versions rules/rules-interrupted rules/settings scoring/benefit-periods \
             scoring/simulated-year storms/first-morning \
             storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
-long_crash := disk emergency endpoints erasure fatal kill kill-shipped-rules
-long_unit := engine_arrival_order engine_deadlines engine_explain engine_notices \
+long_crash := chaos disk emergency endpoints erasure fatal kill kill-shipped-rules
+long_unit := endpoints engine_arrival_order engine_deadlines engine_explain engine_notices \
              engine_rule_pruning engine_ruletests mutants restart_from_store retention \
              rules_compare store_commit store_encryption store_faults \
              store_migration year
