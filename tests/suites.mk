@@ -20,42 +20,39 @@ units := $(unit_prog) tests/fuzz/corpus.t tests/system/contract/names.t
 suite_all := $(stories) $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 
 # `make test` has six minutes, so it leaves these to `make test-long` and to CI.
-long_e2e := access/audit access/input-limits access/login-clock access/login-limits \
-            access/login-nuisance access/public-form-flood access/queries-without-key \
-            access/family-trail access/recorded-authors access/roles access/sessions access/tokens access/totp \
-            alerts/who-was-notified casework/household-work casework/referrals \
-            casework/late-forms deadlines/upcoming \
+long_e2e := access/audit access/family-trail access/input-limits access/login-clock \
+            access/login-limits access/login-nuisance access/public-form-flood \
+            access/queries-without-key access/recorded-authors access/roles \
+            access/secured-endpoint access/sessions access/tokens access/totp \
+            alerts/who-was-notified casework/household-work casework/late-forms casework/referrals \
             casework/visit-answers casework/visit-facts casework/visit-routes \
-            delivery/earthquake delivery/provider-limits delivery/provider-months \
-            delivery/smpp-outages reports/message-costs \
-            delivery/sms-templates delivery/vendor-gateways \
-            feeds/changing-rows feeds/counted-once feeds/same-record \
-            feeds/corrupted-tables feeds/county-files feeds/department-lists feeds/feed-quality \
-            feeds/benefit-lists feeds/message-order feeds/own-messages feeds/own-tables \
-            access/secured-endpoint corrections/shared-files harness/build-output harness/no-servers \
-            operation/postgres operation/released privacy/no-numbers-at-rest \
-            register/saying-nothing register/staff-stay-one-person reports/why-everything \
-            rules/restored-type \
-            feeds/inbox feeds/list-parts feeds/outdated-sources feeds/real-tables \
-            feeds/refused-rows feeds/sequence-gaps feeds/subscribe feeds/table-properties \
-            feeds/upload-preview feeds/workbooks feeds/zeromq-connections harness/check-all \
+            corrections/shared-files deadlines/upcoming delivery/earthquake \
+            delivery/provider-limits delivery/provider-months delivery/smpp-outages \
+            delivery/sms-templates delivery/vendor-gateways feeds/benefit-lists \
+            feeds/changing-rows feeds/corrupted-tables feeds/counted-once feeds/county-files \
+            feeds/department-lists feeds/feed-quality feeds/inbox feeds/list-parts \
+            feeds/message-order feeds/outdated-sources feeds/own-messages feeds/own-tables \
+            feeds/real-tables feeds/refused-rows feeds/same-record feeds/sequence-gaps \
+            feeds/subscribe feeds/table-properties feeds/upload-preview feeds/workbooks \
+            feeds/zeromq-connections harness/build-output harness/check-all harness/no-servers \
             interface/error-codes interface/guide interface/help interface/installed-cli \
             interface/irreversible-commands interface/list-filters interface/manual \
-            interface/manual-examples interface/pasted-ids interface/readme-examples \
-            interface/one-language interface/watch \
-            monitoring/entry-safeguards operation/backup operation/dead-clock-battery \
-            operation/faults operation/install operation/lost-hours \
-            operation/resend-after-restore operation/setup operation/standby \
-            operation/upgrade-files operation/upgrade-reevaluates \
-            privacy/erase privacy/erase-member privacy/free-text privacy/personal-details privacy/pseudonym-key \
-            privacy/retention privacy/stolen-files register/roll-export register/whole-list \
-            reports/case-record reports/exit-report reports/exports reports/first-report \
-            reports/later-alerts reports/overview reports/past-months \
-            reports/counted-year reports/form-truth reports/office-reports reports/reprints \
-            rules/backtest rules/json-schema rules/local-file rules/new-benefit rules/preview \
+            interface/manual-examples interface/one-language interface/pasted-ids \
+            interface/readme-examples interface/watch monitoring/entry-safeguards operation/backup \
+            operation/dead-clock-battery operation/faults operation/install operation/lost-hours \
+            operation/postgres operation/released operation/resend-after-restore operation/setup \
+            operation/standby operation/upgrade-files operation/upgrade-reevaluates privacy/erase \
+            privacy/erase-member privacy/free-text privacy/no-numbers-at-rest \
+            privacy/personal-details privacy/pseudonym-key privacy/retention privacy/stolen-files \
+            register/roll-export register/saying-nothing register/staff-stay-one-person \
+            register/whole-list reports/case-record reports/counted-year reports/exit-report \
+            reports/exports reports/first-report reports/form-truth reports/later-alerts \
+            reports/message-costs reports/office-reports reports/overview reports/past-months \
+            reports/reprints reports/why-everything rules/backtest rules/json-schema \
+            rules/local-file rules/new-benefit rules/preview rules/restored-type \
             rules/rule-versions rules/rules-interrupted rules/settings scoring/benefit-periods \
-            scoring/simulated-year storms/first-morning \
-            storms/month-end-during-storm storms/mistyped-threshold storms/visit-budget
+            scoring/simulated-year storms/first-morning storms/mistyped-threshold \
+            storms/month-end-during-storm storms/visit-budget
 long_crash := chaos disk emergency endpoints erasure fatal kill kill-shipped-rules
 long_unit := endpoints engine_arrival_order engine_deadlines engine_explain engine_notices \
              engine_rule_pruning engine_ruletests mutants restart_from_store retention \
