@@ -1,4 +1,5 @@
 /* rejected_input.c - the events and rows of tables that were refused. An item is a stored row. */
+#include "core/model/events/feed_message.h"
 #include "core/model/events/imported.h"
 #include "office/feeds/feeds_internal.h"
 #include "office/tables/tables.h"
@@ -67,8 +68,8 @@ struct sw_str sw_rejected_masked(const struct sw_rejected_row *r, struct sw_str 
     return sw_buf_move(&out, arena);
 }
 
-/* Returns the id by which the sender finds an input: the event's own, or the row's file and line.
- */
+/* Returns the id by which the sender finds an input: the event's own, a message's key, or the row's
+ * file and line. */
 static struct sw_str id_of(struct sw_arena *arena, const struct sw_rejected_row *r,
                            const struct sw_json *event)
 {
@@ -76,8 +77,13 @@ static struct sw_str id_of(struct sw_arena *arena, const struct sw_rejected_row 
 
     if (sw_json_get(event, "specversion") != NULL)
         return sw_json_text(event, "id");
-    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL) /* a feed's own `id` may be a person's */
-        return sw_rejected_masked(r, sw_json_word(event, "id"), arena);
+    if (sw_json_get(event, SW_ROW_REFUSED_KEY) == NULL) {
+        const struct sw_json *message = sw_feed_messages_parse(arena, r->body, &(struct sw_str){});
+        const struct sw_str key = sw_json_text(message, SW_MESSAGE_KEY);
+
+        /* Either may be a person's number. */
+        return sw_rejected_masked(r, key.n > 0 ? key : sw_json_word(event, "id"), arena);
+    }
     return sw_arena_printf(arena, "%.*s:%.*s%s%lld", SW_STR_ARG(sw_json_text(event, "file")),
                            SW_STR_ARG(sheet), sheet.n > 0 ? ":" : "",
                            (long long)sw_json_int(event, "line"));

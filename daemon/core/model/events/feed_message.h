@@ -25,6 +25,9 @@ struct sw_feed_row {
     struct sw_str why; /* the reasons for refusing the row, or empty */
 };
 
+/* The member in which a listed message has its sw_feed_rows.key, for the sender to find it by. */
+#define SW_MESSAGE_KEY "shouwangkey"
+
 /* The outcome of one message. */
 struct sw_feed_rows {
     struct sw_feed_row *first, *last;
@@ -33,6 +36,8 @@ struct sw_feed_rows {
     struct sw_str why_skipped;
     /* Why no layout takes the message, with the nearest one and what it lacks; otherwise empty. */
     struct sw_str unfit;
+    /* The values of the layout's `key:` that lie outside the message's arrays of rows, or empty. */
+    struct sw_str key;
     /* The name of the sender's counter, and its sequence number, which is 0 if there is none. */
     struct sw_str counter;
     int64_t sequence;

@@ -326,6 +326,11 @@ void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message 
         alive = c->is_heartbeat ? c : alive;
         read_sequence(c, m, out);
     }
+    for (const struct candidate *c = r->all.at; c < end && out->key.n == 0; c++) {
+        if (c->progress == best && best != OTHER_FEED)
+            out->key =
+                message_sheet_key_text(c->sheet, &(struct message_row){.json = m->json}, arena);
+    }
     if (best < PASSED_OVER) {
         refuse(r, m, arena, out);
         return;

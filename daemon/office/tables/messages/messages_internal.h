@@ -58,6 +58,9 @@ void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_s
 void message_sheet_put_unfound(const struct message_sheet *s, struct sw_buf *list);
 /* Returns how many of the layout's paths a row has. */
 size_t message_sheet_count_paths(struct message_sheet *s, const struct message_row *row);
+/* Returns the values of a row's key as its sender wrote them, with spaces between them. */
+struct sw_str message_sheet_key_text(const struct message_sheet *s, const struct message_row *row,
+                                     struct sw_arena *arena);
 /* Returns the id that a row's key gives, in `arena`, or NULL if the row lacks a part of its key. If
  * `row` is NULL, it is the row that was converted last. */
 const char *message_sheet_key(struct message_sheet *s, struct message_row *row, sw_time now,

@@ -283,6 +283,24 @@ size_t message_sheet_count_paths(struct message_sheet *s, const struct message_r
     return n;
 }
 
+struct sw_str message_sheet_key_text(const struct message_sheet *s, const struct message_row *row,
+                                     struct sw_arena *arena)
+{
+    const struct sw_layout *l = s->table.layout;
+    struct sw_str text = SW_STR("");
+
+    for (size_t i = 0; i < l->n_keys; i++) {
+        const struct sw_json *value = find_in(row, row, &l->column[l->key_column[i]]);
+        const struct sw_str part = value == NULL ? SW_STR("") : text_of(value, arena);
+
+        if (part.n > 0)
+            text = text.n == 0
+                       ? part
+                       : sw_arena_printf(arena, "%.*s %.*s", SW_STR_ARG(text), SW_STR_ARG(part));
+    }
+    return text;
+}
+
 /* ---- converting --------------------------------------------------------------------------- */
 
 void message_add_row(const struct sw_layout *l, struct sw_str event, struct sw_str why,

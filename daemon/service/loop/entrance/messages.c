@@ -217,10 +217,19 @@ static bool offer_rows(struct tally *t, const struct sw_json *json, const struct
 
 /* ---- the answer --------------------------------------------------------------------------- */
 
-/* Gives the input the form in which it is listed. */
+/* Gives the input the form in which it is listed. A single message gets SW_MESSAGE_KEY. */
 static void prepare_listing(struct incoming *in, const struct sw_json *first)
 {
-    in->offer.body = sw_feed_messages_text(in->arena, first, in->offer.topic);
+    struct sw_json message = *first;
+    struct sw_json key = {.kind = SW_JSTRING, .key = SW_STR(SW_MESSAGE_KEY), .next = first->first};
+
+    if (in->n_messages == 1 && in->messages[0].key.n > 0 && first->kind == SW_JOBJECT &&
+        sw_json_get(first, SW_MESSAGE_KEY) == NULL) {
+        key.text = in->messages[0].key;
+        message.first = &key;
+        message.count++;
+    }
+    in->offer.body = sw_feed_messages_text(in->arena, &message, in->offer.topic);
     in->offer.is_message = true;
 }
 

@@ -94,6 +94,9 @@ spaced=$(refused .number | sort -n | tail -1)
 is "$(shouwang event show "$spaced" | grep -c 19491231) $(db "select count(*) from rejected where body like '%19491231%'")" "0 0" "nor is one that is written in groups"
 shouwang event drop "$spaced" --by 李主任 --reason 试验 >/dev/null
 is "$(settle 11 $li '"many"' | post his) $(answer '.errors[0].detail')" '422 his: column fee.selfPayFen: an amount is expected, not "many"' "a bad value is named"
+for id in 4 11 '****'; do
+    is "$(refused .event_id | grep -cxF "$id")" 1 "the list has the sender's own number $id, masked if it is long"
+done
 sed -i 's/unit: fen/unit: cents/' "$work/rules/feeds/his.yaml"
 like "$(reload)" "his.yaml:8" "a reload refuses a bad layout"
 is "$(settle 12 $li 1200 | post his)" 202 "and the old one stays"
