@@ -4,6 +4,7 @@
 profile: alertmanager
 version: 1
 kind: webhook
+charset: UTF-8
 secrets: {bearer: optional}               # 前面的代理要令牌时才写
 params: {base: "http://127.0.0.1:9093"}
 input: {text: required, link: optional, msg_id: required}

@@ -6,6 +6,7 @@
 profile: aliyun-voice
 version: 1
 kind: voice
+charset: UTF-8
 secrets: [access_key_secret]
 params:
   base: "https://dyvmsapi.aliyuncs.com"

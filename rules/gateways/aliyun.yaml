@@ -4,6 +4,7 @@
 profile: aliyun
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [access_key_secret]
 params:
   base: "https://dysmsapi.aliyuncs.com"

@@ -5,6 +5,7 @@
 profile: baidu
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [secret_key, callback_token]     # callback_token 在控制台的“开发配置”里
 params:
   scheme: https

@@ -5,6 +5,7 @@
 profile: cloudmas
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [secret_key]                     # 接口账号的密码
 params:
   base: {required: true}                  # 控制台上的接口地址，到端口为止

@@ -4,6 +4,7 @@
 profile: dingtalk-notice
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [app_secret]
 params:
   base: "https://oapi.dingtalk.com"

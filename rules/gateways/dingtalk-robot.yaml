@@ -4,6 +4,7 @@
 profile: dingtalk-robot
 version: 1
 kind: webhook
+charset: UTF-8
 secrets: {access_token: required, secret: optional}
 params: {base: "https://oapi.dingtalk.com"}
 input: {text: required, link: optional, msg_id: required, mentions: optional}

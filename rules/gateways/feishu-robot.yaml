@@ -4,6 +4,7 @@
 profile: feishu-robot
 version: 1
 kind: webhook
+charset: UTF-8
 secrets: {hook: required, secret: optional}
 params: {base: "https://open.feishu.cn"}
 input: {text: required, link: optional, mentioned_users: optional}

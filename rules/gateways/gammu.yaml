@@ -4,6 +4,7 @@
 profile: gammu
 version: 1
 kind: sms
+charset: UTF-8
 params:
   outbox: /var/spool/gammu/outbox
   our_base: "http://127.0.0.1:7480"

@@ -6,6 +6,7 @@
 profile: http-hmac
 version: 1
 kind: webhook
+charset: UTF-8
 secrets: [secret]
 params:
   url: {required: true}

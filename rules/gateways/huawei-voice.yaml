@@ -4,6 +4,7 @@
 profile: huawei-voice
 version: 1
 kind: voice
+charset: UTF-8
 secrets: [app_secret]
 params:
   base: {required: true}                  # 控制台“应用管理”里的 APP 接入地址

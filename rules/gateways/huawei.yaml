@@ -5,6 +5,7 @@
 profile: huawei
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [app_secret]
 params:
   base: "https://smsapi.cn-north-4.myhuaweicloud.com"

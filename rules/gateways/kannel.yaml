@@ -5,6 +5,7 @@
 profile: kannel
 version: 1
 kind: sms
+charset: UTF-8
 
 # 密码只写在守望的配置里（password 或 password_file），不写在这里；日志和报错中不会出现。
 secrets: [password]

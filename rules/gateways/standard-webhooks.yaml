@@ -4,6 +4,7 @@
 profile: standard-webhooks
 version: 1
 kind: webhook
+charset: UTF-8
 
 # secret 形如 whsec_ 加一串 base64（至少 24 字节，`openssl rand -base64 32` 就能生成）。换密钥时把旧的写进 old_secret：两个签名一起发，
 # 等对方全部换成新密钥后再删掉 old_secret。

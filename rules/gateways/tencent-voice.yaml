@@ -5,6 +5,7 @@
 profile: tencent-voice
 version: 1
 kind: voice
+charset: UTF-8
 secrets: [secret_key]
 params:
   base: "https://vms.tencentcloudapi.com"

@@ -5,6 +5,7 @@
 profile: tencent
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [secret_key]
 params:
   base: "https://sms.tencentcloudapi.com"

@@ -4,6 +4,7 @@
 profile: wecom-app
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [corp_secret]
 params:
   base: "https://qyapi.weixin.qq.com"

@@ -4,6 +4,7 @@
 profile: wecom-robot
 version: 1
 kind: webhook
+charset: UTF-8
 secrets: [key]
 params: {base: "https://qyapi.weixin.qq.com"}
 input: {text: required, link: optional, mentions: optional}

@@ -5,6 +5,7 @@
 profile: yunpian
 version: 1
 kind: sms
+charset: UTF-8
 secrets: [apikey]
 params: {base: "https://sms.yunpian.com"}
 input: {text: required, mobile: required, msg_id: required}

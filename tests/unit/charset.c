@@ -59,7 +59,7 @@ static void test_decode(void)
         {"\xef\xbb\xbf\xca\xd8", SW_CHARSET_NONE, "??"},
         {"ok\n\xca\xd8\n\xff", SW_CHARSET_NONE, "ok\n守\n?"},
         {"\xca\xd8\xb0\x35,\xb0\"", SW_CHARSET_NONE, "守?5,?\""},
-        {"\xff赵一", SW_CHARSET_NONE, "?赵一"},
+        {"\xff赵一", SW_CHARSET_UTF8, "?赵一"},
         {"Иван Петрович\xd0 ", SW_CHARSET_NONE, "Иван Петрович? "},
     };
 
@@ -159,13 +159,16 @@ static void test_repeated_word(const char *usual, const char *other)
     is_int_named(wrong, 0, "one word that is not UTF-8 shows that a whole table is in GBK");
 }
 
-/* With three characters or with 500 names of two, what is left is mostly valid GB18030. */
-static void test_lost_byte(uint32_t names, uint32_t characters, size_t rounds)
+/* With one name of three characters, or with 500 of two, what is left is mostly valid GB18030. Only
+ * a declaration can then say that it is UTF-8. */
+static void test_lost_byte(uint32_t names, uint32_t characters, enum sw_charset declared,
+                           size_t rounds)
 {
     unsigned int accepted = 0;
 
     for (size_t i = 0; i < rounds; i++) {
         struct sw_buf text = {0};
+        struct sw_decoded d;
         size_t at;
 
         for (size_t k = 0; k < names; k++)
@@ -174,9 +177,8 @@ static void test_lost_byte(uint32_t names, uint32_t characters, size_t rounds)
         at = tap_below(&dice, names) * (3 * characters + 2) + tap_below(&dice, 3 * characters);
         memmove(text.p + at, text.p + at + 1, text.n - at);
         text.n--;
-        accepted +=
-            sw_charset_decode(sw_buf_move(&text, &arena), SW_CHARSET_NONE, "?", &text).charset !=
-            SW_CHARSET_UTF8;
+        d = sw_charset_decode(sw_buf_move(&text, &arena), declared, "?", &text);
+        accepted += d.charset != SW_CHARSET_UTF8 || d.first_bad == d.text.n;
         sw_buf_free(&text);
     }
     is_int_named(accepted, 0, "UTF-8 that has lost a byte is not taken for GB18030");
@@ -191,8 +193,9 @@ int main(void)
     test_short_names();
     test_repeated_word("住院", "门诊");
     test_repeated_word("谢伟", "李芳");
-    test_lost_byte(1, 3, 1000);
-    test_lost_byte(500, 2, 50);
+    test_lost_byte(1, 3, SW_CHARSET_UTF8, 1000);
+    test_lost_byte(500, 2, SW_CHARSET_UTF8, 50);
+    test_lost_byte(20, 3, SW_CHARSET_NONE, 50);
     sw_arena_free(&arena);
     return done_testing();
 }

@@ -11,6 +11,7 @@
  * No expected signature was computed by this program. */
 #include "base/crypto/crypt.h"
 #include "base/os/file.h"
+#include "base/text/charset.h"
 #include "base/text/message_form.h"
 #include "delivery_help.h"
 #include "service/delivery/load_internal.h"
@@ -227,8 +228,10 @@ static void check_profile(const char *path)
     struct sw_diag diag = {0};
     struct sw_yaml *list = sw_yaml_load(
         &arena, sw_arena_printf(&arena, FOLDER "/%.*s.vectors.yaml", SW_STR_ARG(name)).p, &diag);
+    const struct sw_yaml *profile = sw_yaml_load(&arena, path, &diag);
 
     ok_named(first_of(list) != NULL, path);
+    ok_named(sw_charset_of_key(profile) != SW_CHARSET_NONE, "it declares its provider's charset");
     EACH(vector, list)
     {
         struct run r = {.vector = vector, .first = list->first};
@@ -247,7 +250,7 @@ static void check_profile(const char *path)
         }
         sw_gateways_free(r.g);
     }
-    EACH(variant, sw_yaml_get(sw_yaml_load(&arena, path, &diag), "variants"))
+    EACH(variant, sw_yaml_get(profile, "variants"))
     {
         const struct sw_yaml *vector = first_of(list);
 

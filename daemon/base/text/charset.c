@@ -72,24 +72,6 @@ const char *sw_charset_name(enum sw_charset charset)
 
 /* ---- text that is not valid UTF-8 --------------------------------------------------------- */
 
-/* Checks whether intact Chinese characters of UTF-8 outnumber the damaged places. ICU overlooks
- * that: a name that has lost a byte is often valid GB18030, and would be stored garbled. */
-static bool is_damaged_utf8(struct sw_str sample)
-{
-    size_t intact = 0;
-    size_t damaged = 0;
-    int32_t before = 0;
-
-    for (size_t at = 0; at < sample.n;) {
-        const int32_t c = sw_utf8_next(sample, &at);
-
-        intact += c >= 0x800; /* shorter sequences are common in GB18030 */
-        damaged += c < 0 && before >= 0;
-        before = c;
-    }
-    return intact > damaged;
-}
-
 /* Returns GB18030, unless ICU rules that out and recognises UTF-8. The order of its matches does
  * not count: it ranks UTF-8 first in a GB18030 table that repeats a word such as 住院. */
 static enum sw_charset detect(struct sw_str sample)
@@ -115,8 +97,7 @@ static enum sw_charset choose(struct sw_str in)
 
     while (at < in.n && (in.p[at] & 0x80) == 0)
         at++;
-    in = sw_str_sub(in, at, SAMPLE_BYTES);
-    return is_damaged_utf8(in) ? SW_CHARSET_UTF8 : detect(in);
+    return detect(sw_str_sub(in, at, SAMPLE_BYTES));
 }
 
 /* ---- decoding ----------------------------------------------------------------------------- */

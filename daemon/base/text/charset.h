@@ -43,9 +43,9 @@ struct sw_decoded {
 };
 
 /* Decodes `in`. A byte order mark decides, and then `declared`. Otherwise valid UTF-8 is UTF-8, and
- * other text is GB18030 or damaged UTF-8, whichever is more likely. Each byte that does not fit
- * becomes `mark`. The text points into `in`, or into `storage`, whose contents it replaces. Takes
- * linear time and opens no file. */
+ * other text is GB18030, unless ICU rules that out and recognises damaged UTF-8. Each byte that
+ * does not fit becomes `mark`. The text points into `in`, or into `storage`, whose contents it
+ * replaces. Takes linear time and opens no file. */
 struct sw_decoded sw_charset_decode(struct sw_str in, enum sw_charset declared, const char *mark,
                                     struct sw_buf *storage);
 

@@ -38,8 +38,8 @@ loss 101 李芳 | gbk | publish
 is "$(words 101)" 李芳 "an event whose only Chinese is a short name in GBK"
 loss 102 Иван | publish
 is "$(words 102)" Иван "valid UTF-8 is UTF-8"
-loss 103 $'\xe5\xbc\xa0\xe4\xb8\xe4\xb8\xb0' | publish
-is $? 1 "UTF-8 that has lost a byte is refused, although it is valid GB18030"
+is "$(loss 103 $'\xe5\xbc\xa0\xe4\xb8\xe4\xb8\xb0' | post a 'application/json; charset=utf-8')" 422 \
+    "declared UTF-8 that has lost a byte is refused, although it is valid GB18030"
 loss 104 谢伟 | gbk | post a 'application/json; charset=gbk' >/dev/null
 is "$(words 104)" 谢伟 "Content-Type declares a charset"
 is "$(loss 105 李芳 | gbk | post a 'application/json; charset=utf-8')" 422 "and text in another is refused"
