@@ -313,6 +313,7 @@ lint:
 	tests/tools/lint/folders
 	tests/tools/lint/links
 	tests/tools/lint/shipped-edits
+	tests/tools/lint/attributes
 	tests/tools/lint/linters shell python perl
 	@clang-format --dry-run -Werror $(sources)
 

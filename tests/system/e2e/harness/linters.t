@@ -84,6 +84,27 @@ git mv tests/old/old.c daemon
 like "$(tests/tools/lint/tidy build)" misc-redundant-expression "an old source in daemon/ still gets clang-tidy"
 git mv daemon/old.c tests/old
 
+# ---- the private attributes of events ------------------------------------------------------------
+
+cp "$top/tests/tools/lint/attributes" tests/tools/lint
+attributes() { output=$(tests/tools/lint/attributes 2>&1); echo "status $?: $output"; }
+put tests/tools/lint/attributes.txt rowid rowvoid
+put daemon/doc/reference/protocol.md '' '### Attributes' '- `time`: not `rowodd`.' '### Faults'
+put daemon/imported.h '#define SW_ROW_ID "rowid"' '#define SW_ROW_VOID "rowvoid"'
+put daemon/plan.c 'sw_json_text(env->whole, "time");'
+is "$(attributes)" "status 0: " "the known attributes pass, and so do the protocol's"
+for added in 'row_marks.h #define SW_ROW_ODD "rowodd"' $'odd.h /* An attribute. */\n#define ODD "rowodd"' \
+    'odd.c sw_json_is_true(r->env.whole, "rowodd");' $'odd.c #define ODD "rowodd"\nsw_row_set(r, ODD, yes);'; do
+    put "daemon/${added%% *}" "${added#* }"
+    like "$(attributes)" "status 1: daemon/${added%% *}: \"rowodd\" is a new" "a new one in ${added%% *} is refused"
+    rm "daemon/${added%% *}"
+done
+sed -i s/rowvoid/rowodd/ daemon/imported.h
+is "$(attributes)" "status 0: " "it passes if another goes"
+sed -i /rowodd/d daemon/imported.h
+like "$(attributes)" 'delete "rowvoid"' "and no room is kept for a later one"
+rm -r daemon/* tests/tools/lint/attributes*
+
 # ---- moves ---------------------------------------------------------------------------------------
 
 # move FROM TO: moves the bad files to another folder, and replaces a third of each.
