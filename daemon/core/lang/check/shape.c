@@ -1,6 +1,8 @@
 /* shape.c - recognises forms of condition for which a caller can save evaluations or warn. */
 #include "core/lang/code_internal.h"
 #include "core/lang/readback_internal.h"
+#include <shouwang/base/mem.h>
+#include <stdlib.h>
 
 /* ---- a variable as a threshold, such as `line` in "a && cost >= line * 0.8" --------------- */
 
@@ -132,7 +134,7 @@ struct text_search {
     uint32_t slot;
     void (*found)(void *ctx, struct sw_str text);
     void *ctx;
-    uint32_t nodes_left; /* bounds the search, because macros can nest exponentially */
+    SW_ROWS(const struct symbol *) entered; /* the shared macros that have been searched */
 };
 
 static void report_texts(const struct text_search *s, const struct node *n)
@@ -144,12 +146,26 @@ static void report_texts(const struct text_search *s, const struct node *n)
         report_texts(s, n->arg[i]);
 }
 
+/* Checks whether the node uses a shared macro for the second time, and notes the first time. */
+static bool is_searched(struct text_search *s, const struct node *n)
+{
+    if (!sw_is_shared(n))
+        return false;
+    for (uint32_t i = 0; i < s->entered.n; i++) {
+        if (s->entered.at[i] == n->symbol)
+            return true;
+    }
+    *SW_ADD(s->entered) = n->symbol;
+    return false;
+}
+
 static void find_texts(struct text_search *s, const struct node *n)
 {
     const bool compares = n->kind == N_CALL && (n->op == OP_EQ || n->op == OP_NE || n->op == OP_IN);
 
-    for (uint32_t i = 0; i < n->n_args && s->nodes_left > 0; i++) {
-        s->nodes_left--;
+    if (is_searched(s, n))
+        return;
+    for (uint32_t i = 0; i < n->n_args; i++) {
         if (compares && n->arg[i]->kind == N_IDENT && count_uses(n->arg[i], s->bank, s->slot) > 0)
             report_texts(s, n->arg[1 - i]);
         find_texts(s, n->arg[i]);
@@ -159,8 +175,9 @@ static void find_texts(struct text_search *s, const struct node *n)
 void sw_prog_compared_texts(const struct sw_prog *p, unsigned bank, uint32_t slot,
                             void (*found)(void *ctx, struct sw_str text), void *ctx)
 {
-    struct text_search s = {bank, slot, found, ctx, .nodes_left = 10000};
+    struct text_search s = {bank, slot, found, ctx, .entered = {}};
 
     if (p != NULL && p->root != NULL)
         find_texts(&s, p->root);
+    free(s.entered.at);
 }
