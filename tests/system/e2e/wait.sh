@@ -6,7 +6,7 @@ patience=${TEST_TIMEOUT:-120}
 # eventually COMMAND…: repeats the command until it succeeds. On a timeout, returns 1 and prints the
 # command and its last errors.
 eventually() {
-    local deadline=$((SECONDS + patience)) pause=10
+    local deadline=$((SECONDS + patience)) pause=20
     until "$@" >/dev/null 2>&1; do
         if [ $SECONDS -ge $deadline ]; then
             "$@" >/dev/null && return 0
@@ -15,7 +15,7 @@ eventually() {
         fi
         sleep "${pause}e-3"
         # back off, so that polling does not starve the daemon
-        pause=$((pause < 200 ? pause * 3 / 2 : pause))
+        pause=$((pause < 300 ? pause * 2 : pause))
     done
 }
 
