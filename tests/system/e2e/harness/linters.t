@@ -84,6 +84,20 @@ git mv tests/old/old.c daemon
 like "$(tests/tools/lint/tidy build)" misc-redundant-expression "an old source in daemon/ still gets clang-tidy"
 git mv daemon/old.c tests/old
 
+# ---- the analyzer in CI --------------------------------------------------------------------------
+
+tidy() { output=$(tests/tools/lint/tidy build 2>&1); echo "status $?: $output"; }
+put daemon/null.c 'int read_null(void)' '{' '    const int *p = nullptr;' '    return *p;' '}'
+like "$(ANALYZED_COMMITS=1 tidy)" clang-analyzer-core.NullDereference "the analyzer reads a file that is not committed"
+commit
+like "$(ANALYZED_COMMITS=1 tidy)" clang-analyzer-core.NullDereference "and one that a recent commit has changed"
+put daemon/same.c "$bad_c" && commit && git commit -q --allow-empty -m nothing
+result=$(ANALYZED_COMMITS=1 tidy)
+is "$(grep -c NullDereference <<<"$result") $(grep -cm 1 misc-redundant <<<"$result")" "0 1" \
+    "an unchanged file gets only the other checks"
+like "$(tidy)" clang-analyzer-core.NullDereference "and their pass does not excuse it from the whole analysis"
+git reset -q --hard HEAD~3
+
 # ---- the private attributes of events ------------------------------------------------------------
 
 cp "$top/tests/tools/lint/attributes" tests/tools/lint
