@@ -19,7 +19,7 @@ longest_first = $(filter $(longest),$(1)) $(filter-out $(longest),$(1))
 units := $(unit_prog) tests/fuzz/corpus.t tests/system/contract/names.t
 suite_all := $(stories) $(scripts) $(units) $(simulation) $(sequences) $(scenarios)
 
-# `make test` has six minutes, so it leaves these to `make test-long` and to CI.
+# `make test` has to be short, so it leaves these to `make test-long` and to CI.
 long_e2e := access/audit access/family-trail access/input-limits access/login-clock \
             access/login-limits access/login-nuisance access/public-form-flood \
             access/queries-without-key access/recorded-authors access/roles \
@@ -58,9 +58,15 @@ long_unit := endpoints engine_arrival_order engine_deadlines engine_explain engi
              engine_rule_pruning engine_ruletests mutants restart_from_store retention \
              rules_compare store_commit store_encryption store_faults \
              store_migration year
+long_sequences := alerts/alert_joins_obsolete_request alerts/red_alert_behind_paperwork \
+                  corrections/failing_gateway_during_a_mistake corrections/wrong_cause_joins_waiting_alert \
+                  deadlines/overdue_step_is_repeated operation/message_id_after_restore \
+                  replies/digest_answer rules/rules_change_after_a_merge
 suite_long := $(long_e2e:%=tests/system/e2e/%.t) $(long_crash:%=tests/system/crash/%.t) \
-              $(long_unit:%=$(B)/tests/unit/%) tests/scenario/scoring/year_of_medical_leads.scn
+              $(long_unit:%=$(B)/tests/unit/%) tests/scenario/scoring/year_of_medical_leads.scn \
+              $(long_sequences:%=tests/simulation/found/%.sim)
 suite_test := $(filter-out $(suite_long),$(suite_all))
+suite_long += $(simulation) # with other seeds
 
 # `make quick` plays these without restarts. Its end-to-end test sends an alert and gets a reply.
 suite_quick := $(stories) tests/system/e2e/alerts/sms-shipped-rules.t $(filter-out $(suite_long),$(unit_prog)) $(sequences) $(scenarios)
@@ -73,6 +79,12 @@ suite_asan := $(wildcard tests/system/e2e/access/*.t tests/system/e2e/feeds/*.t)
               tests/system/e2e/delivery/failing-gateways.t \
               $(filter-out $(well_formed:%=$(B)/tests/unit/%),$(units)) $(filter-out $(suite_long),$(scenarios))
 suite_rest := $(filter-out $(suite_asan),$(suite_all))
+
+# The long tests that CI runs without ASan: those that it does not run with it, and those that skip
+# a check or draw fewer inputs under it.
+lighter_under_asan = $(simulation) $(shell grep -lw is_sanitized $(filter %.t,$(suite_long))) \
+                     $(patsubst %.c,$(B)/%,$(shell grep -lw TAP_SLOW tests/unit/*.c))
+suite_plain = $(filter-out $(filter-out $(lighter_under_asan),$(suite_asan)),$(suite_long))
 
 # The tests that draw their inputs from $SEED. `make soak` gives them a new one.
 suite_random = $(sort $(wildcard tests/system/crash/*.t) $(shell grep -lw SEED tests/system/e2e/*/*.t) \

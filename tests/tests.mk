@@ -3,8 +3,8 @@
 help-all::
 	@echo
 	@echo 'make demo-city    run three counties with standbys on PostgreSQL, and kill one daemon'
-	@echo 'make quick        before a commit: stories, unit tests, scenarios and one real SMS (about 2 minutes)'
-	@echo 'make test-long    run the tests that are too long for make test'
+	@echo 'make quick        before a commit: stories, unit tests, scenarios and one real SMS'
+	@echo 'make test-long    run the tests that are too long for make test, and the scenarios with restarts'
 	@echo 'make check-all    run every check that has not yet passed on these sources; PARTS="lint fuzz"'
 	@echo 'make asan         run the tests with AddressSanitizer and UBSan; SUITE=asan is what CI runs'
 	@echo 'make coverage     report the lines and branches that the tests run, by folder'
@@ -22,7 +22,7 @@ help-all::
 	@echo 'make lint-new     run only the linters and type checkers, on the files added since 4.0'
 	@echo 'make test-linters test that the linters reject new files and spare old ones'
 	@echo 'make format       format the C sources as make lint expects'
-	@echo 'make tidy         run clang-tidy'
+	@echo 'make tidy         run clang-tidy; ANALYZED_COMMITS=50 analyzes only what those commits have changed'
 	@echo 'make cppcheck     run cppcheck'
 	@echo 'make golden       rewrite the golden records and print what changed; SCENARIOS="a.scn b.scn"'
 	@echo 'make fuzz         fuzz each target for FUZZ_SECONDS=60; FUZZ_TARGETS="grid table"'
@@ -30,8 +30,9 @@ help-all::
 # ---- programs ------------------------------------------------------------------------------------
 
 # lld links the many test programs in a third of the time, so it is used where it is installed.
+# Loading the libraries that a program does not use would take longer than most unit tests.
 test_linker := $(if $(shell command -v ld.lld),-fuse-ld=lld)
-$(B)/tests/%: ALL_LDFLAGS += $(test_linker)
+$(B)/tests/%: ALL_LDFLAGS += $(test_linker) -Wl,--as-needed
 
 unit_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/unit/*.c))
 $(B)/tests/unit/%: $(B)/tests/unit/%.o $(B)/libedge.a $(B)/libshouwang.a
@@ -66,6 +67,12 @@ $(B)/tests/system/e2e/clock.so $(B)/tests/system/e2e/low_disk.so $(B)/tests/syst
 $(B)/tests/measure/bench/turns.so: $(B)/%.so: %.c
 	@mkdir -p $(@D)
 	$(call q,LD,$@) $(CC) -std=c23 -D_GNU_SOURCE $(WARN) -O2 -fPIC -shared -o $@ $<
+
+# Measures each test for .ci/run.
+cost := $(B)/tests/tools/cost/cost
+$(cost): $(B)/%: %.c
+	@mkdir -p $(@D)
+	$(call q,LD,$@) $(CC) -std=c23 -D_GNU_SOURCE $(WARN) -O2 -o $@ $<
 
 # A pretend next release, for upgrade tests: scores count double, and it evaluates fewer households
 # per tick. Like the crash-test daemon below, it links the fault-injecting disk.
@@ -142,7 +149,7 @@ fuzz_prog := $(patsubst %.c,$(B)/%,$(wildcard tests/fuzz/*.c))
 test_prog := $(unit_prog) $(scenario) $(simulation) $(B)/tests/system/e2e/sink $(B)/tests/system/e2e/listen $(B)/tests/system/e2e/rogue \
              $(B)/tests/system/crash/flaky_gateways $(B)/tests/system/e2e/kannel $(B)/tests/system/e2e/clock.so $(other)/shouwangd $(cells) $(sql) \
              $(B)/tests/system/crash/shouwangd $(B)/tests/system/crash/kill $(fuzz_prog) $(next)/shouwangd $(next)/shouwang \
-             $(B)/tests/system/e2e/low_disk.so $(B)/tests/system/e2e/pause.so
+             $(B)/tests/system/e2e/low_disk.so $(B)/tests/system/e2e/pause.so $(cost)
 
 # ---- targets -------------------------------------------------------------------------------------
 
@@ -163,14 +170,17 @@ long-programs: test-programs
 	@$(MAKE) -s -j$$(nproc) --no-print-directory $(worth_prog) $(manual)
 
 # Two tests per core, because many of them wait for a peer or the disk much of the time. Scenarios
-# restart after every seventh line here, and after every line in `make test-restarts`.
+# restart after every seventh line in `make test-long`, and after every line in `make test-restarts`.
 selected = $(or $(suite_$(or $(SUITE),test)),$(error tests/suites.mk has no suite $(SUITE)))
-test: export RESTART_EVERY ?= 7
-test: $(if $(filter $(long_e2e:%=tests/system/e2e/%.t),$(selected)),long-programs,test-programs)
+test: export RESTART_EVERY ?= 0
+test: export SEEDS ?= 2
+selected_long = $(filter $(long_e2e:%=tests/system/e2e/%.t),$(selected))
+test: $(if $(filter-out $(suite_asan),$(selected_long)),long-programs,test-programs)
+	@$(if $(selected_long),.ci/packages long)
 	@tests/prove $$((2 * $$(nproc))) $(call longest_first,$(selected))
 
 quick:
-	@RESTART_EVERY=0 SIM_RESTART_EVERY=0 $(MAKE) -s --no-print-directory test SUITE=quick
+	@SIM_RESTART_EVERY=0 $(MAKE) -s --no-print-directory test SUITE=quick
 .PHONY: quick
 
 # Prints the documents that the tests of `make test` read, for .ci/run.
@@ -179,7 +189,8 @@ test-documents:
 .PHONY: test-documents
 
 test-long:
-	@$(MAKE) -s --no-print-directory test SUITE=long
+	@$(MAKE) -s --no-print-directory test SUITE=$(or $(SUITE),long) FIRST_SEED=3 SEEDS=8
+	@RESTART_EVERY=7 $(MAKE) -s --no-print-directory test-restarts
 
 test-restarts: test-programs
 	@tests/prove $$(nproc) $(scenarios)
@@ -201,6 +212,7 @@ soak:
 # run `make asan B=build-verbose UBSAN_TRAP=`.
 UBSAN_TRAP = -fsanitize-undefined-trap-on-error
 asan: export RESTART_EVERY ?= 7
+asan: export SEEDS ?= 10
 asan: export ASAN_OPTIONS ?= malloc_context_size=7:quarantine_size_mb=32:handle_sigill=1
 asan:
 	@.ci/packages test
@@ -214,6 +226,7 @@ asan:
 # A process that is killed, sandboxed or run as another user cannot save its counters, so the figures
 # are lower bounds. In strict C, gcc would not reset the counters at a fork().
 coverage: export RESTART_EVERY ?= 20
+coverage: export SEEDS ?= 10
 coverage:
 	@.ci/packages coverage
 	@$(MAKE) -s --no-print-directory B=$(B)-coverage $(B)-coverage/tests/tools/coverage/exit.o
@@ -229,13 +242,14 @@ coverage:
 golden: $(scenario)
 	@tests/tools/golden $(or $(foreach name,$(notdir $(SCENARIOS)),tests/scenario/*/$(name)),$(scenarios))
 
+export NODE_COMPILE_CACHE := $(abspath $(B))/node-cache
 node_modules := tests/pages/node_modules/.package-lock.json
 $(node_modules): tests/pages/package.json tests/pages/package-lock.json
 	cd tests/pages && npm ci --no-fund --no-audit
 
 test-client:
 	@.ci/packages test pages
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/system/e2e/clock.so
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(B)/tests/system/e2e/clock.so $(cost)
 	@$(MAKE) -s --no-print-directory $(node_modules)
 	@tests/prove 1 tests/system/contract/client.t
 
@@ -249,7 +263,7 @@ page_tests := $(call longest_first,$(wildcard tests/pages/*.t.js))
 test-pages:
 	@.ci/packages test pages
 	@$(MAKE) -s -j$$(nproc) --no-print-directory all county $(cells) $(sql) $(B)/tests/system/e2e/clock.so $(manual) \
-	    $(B)/tests/system/e2e/rogue
+	    $(B)/tests/system/e2e/rogue $(cost)
 	@$(MAKE) -s --no-print-directory $(node_modules)
 	tests/prove 2 $(page_tests)
 test-scripts:
@@ -282,8 +296,8 @@ test-container:
 .PHONY: test-container
 
 # Runs SEEDS seeds of tests/simulation on all cores, and prints how often each invariant applied.
-SEEDS ?= 300
-FIRST_SEED = 1
+simulate: SEEDS ?= 300
+simulate: FIRST_SEED = 1
 simulate: $(simulation)
 	@JOBS=$$(nproc) prove --timer --failures --comments --exec '' $(simulation) :: \
 	    $(FIRST_SEED) $$(($(FIRST_SEED) + $(SEEDS) - 1))
@@ -323,7 +337,7 @@ test-linters: linters
 	tests/prove 1 $(linters_test)
 linters:
 	@.ci/packages lint scripts
-	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(node_modules)
+	@$(MAKE) -s -j$$(nproc) --no-print-directory all $(cost) $(node_modules)
 .PHONY: lint-new test-linters linters
 
 format:

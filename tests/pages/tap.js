@@ -1,5 +1,6 @@
 // tap.js - runs tests in sequence and prints TAP.
 import { spawnSync } from 'node:child_process';
+import { copyFileSync } from 'node:fs';
 import { top } from './county.js';
 import { codeWords } from './words.js';
 
@@ -23,7 +24,8 @@ export async function done(county, expected = '') {
   await test('no page has shown a code name, a pseudonym or a placeholder', async () => {
     if (codeWords.size > 0) throw new Error([...codeWords].join('\n'));
   });
-  await test('every response matches the OpenAPI document', async () => {
+  if (process.env.LEAVE_RESPONSES_AT) copyFileSync(`${county.work}/responses`, process.env.LEAVE_RESPONSES_AT); // see tests/tap
+  else await test('every response matches the OpenAPI document', async () => {
     const check = spawnSync(`${top}/tests/system/contract/responses`, [`${county.work}/responses`, process.argv[1]]);
     if (check.status !== 0) throw new Error(`${check.stdout}${check.stderr}`);
   });

@@ -556,8 +556,16 @@ static void replay(const char *path, struct result *shared)
     sw_buf_free(&output);
 }
 
+static uint64_t number_from(const char *variable, uint64_t otherwise)
+{
+    const char *given = getenv(variable);
+
+    return given == nullptr ? otherwise : strtoull(given, nullptr, 10);
+}
+
 int main(int argc, char **argv)
 {
+    const uint64_t first = number_from("FIRST_SEED", 1);
     struct result *shared = shared_memory(sizeof(*shared));
 
     sw_i18n_init();
@@ -576,6 +584,6 @@ int main(int argc, char **argv)
     else if (argc == 3)
         run_seeds(strtoull(argv[1], NULL, 10), strtoull(argv[2], NULL, 10), argv[0]);
     else
-        run_seeds(1, getenv("SEEDS") == NULL ? 10 : strtoull(getenv("SEEDS"), NULL, 10), argv[0]);
+        run_seeds(first, first + number_from("SEEDS", 10) - 1, argv[0]);
     return done_testing();
 }

@@ -49,10 +49,11 @@ int main(int argc, char **argv)
     if (argc < 2)
         return 2;
     sw_i18n_init();
-    play_once(argv[1], rules, 0, false);
+    if (every <= 1) /* a larger distance is for a suite that follows the plain play */
+        play_once(argv[1], rules, 0, false);
     if (every == 0)
         return done_testing();
-    note("once more, restarted in turn with a new snapshot, without one, and with an old one");
+    note("restarted in turn with a new snapshot, without one, and with an old one");
     play_once(argv[1], rules, every, true);
     if (every == 1) {
         note("once more, killed after every line");

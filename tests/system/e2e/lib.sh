@@ -18,6 +18,8 @@ store=$work/data/shouwang.db # what db() reads
 . "$top/tests/system/e2e/wait.sh"
 # In a test, but not in a benchmark, the programs copy their responses to a file for done_testing.
 [[ $0 != *.t ]] || { export SHOUWANG_TEST_RESPONSES=$work/responses && : >"$work/responses"; }
+responses_for_suite=${LEAVE_RESPONSES_AT:-} # see tests/tap
+unset LEAVE_RESPONSES_AT
 
 finish() {
     status=$?
@@ -88,7 +90,9 @@ county_date() { TZ=Asia/Shanghai date "$@"; }
 
 check_responses() { SHOUWANG_BUILD=$build "$top/tests/system/contract/responses" "$@" 2>&1; }
 done_testing() {
-    if [ -e "$work/responses" ]; then
+    if [ -e "$work/responses" ] && [ -n "$responses_for_suite" ]; then
+        cp "$work/responses" "$responses_for_suite" || failed=1
+    elif [ -e "$work/responses" ]; then
         check_responses "$work/responses" "$0" | sed 's/^/# /'
         ok "${PIPESTATUS[0]}" "every response matches the OpenAPI document"
     fi
@@ -177,11 +181,19 @@ preload_in_daemon() { # preload_in_daemon LIBRARY: makes start_daemon load a lib
     chmod +x "$daemon"
 }
 
+# http_get PATH: prints the daemon's answer, and fails unless its status is 200. It is for polling,
+# since curl takes several times as long to start.
+http_get() (
+    exec 2>/dev/null 3<>"/dev/tcp/127.0.0.1/$http_port" &&
+        printf 'GET %s HTTP/1.0\r\nHost: 127.0.0.1:%s\r\n\r\n' "$1" "$http_port" >&3 &&
+        read -r _ status _ <&3 && [ "$status" = 200 ] && exec sed '1,/^\r$/d' <&3
+)
+
 start_daemon() { # logs to $work/daemon.log
     run "${daemon:-$build/shouwangd}" --config "$SHOUWANG_CONFIG" 2>>"$work/daemon.log" &
     daemon_pid=$!
     pids="$pids $daemon_pid"
-    is_up_or_ended() { curl -fs "http://127.0.0.1:$http_port${up:-/-/ready}" || has_ended "$daemon_pid"; }
+    is_up_or_ended() { http_get "${up:-/-/ready}" || has_ended "$daemon_pid"; }
     wait_for is_up_or_ended && ! has_ended "$daemon_pid"
 }
 
@@ -205,7 +217,7 @@ warnings_of() {
         "$1" $check 2>&1 || echo "$check fails"
     done | grep -E 'warning|error|fails$|silent|until|example|CANNOT|NOT |NONE|FAULT|UNUSED| yes ' | grep -v calendar.yaml
 }
-status_of() { curl -fs "http://127.0.0.1:$http_port/api/v1/status" | jq -r "$1"; } # status_of .path
+status_of() { http_get /api/v1/status | jq -r "$1"; } # status_of .path
 # control CURL-ARGUMENT…: calls the control socket, and asks again while curl prints only the progress
 # of a slow worker. A caller that sends the body elsewhere with -o has to wait by itself.
 control() {
@@ -334,7 +346,7 @@ all_notified() { # every village gets a case, so zero open cases means not finis
 # Polls the health endpoint in the background and records the gaps between answers. ask_health
 # checks them.
 watch_health() {
-    while curl -fs -o /dev/null "http://127.0.0.1:$http_port/-/healthy"; do
+    while http_get /-/healthy >/dev/null; do
         now=${EPOCHREALTIME/./}
         echo $(((now - ${last:-$now}) / 1000)) >>"$work/silences"
         last=$now

@@ -3,7 +3,7 @@
 #   - shuffling the rows, splitting a file and sending it twice give the same county;
 #   - importing and retracting gives the same levels and places as never importing;
 #   - the preview equals the result.
-# SEEDS="4 5" tries other tables.
+# TABLES="4 5" tries other tables.
 . "$(dirname "$0")/../lib.sh"
 cd "$work" || exit 1
 
@@ -47,7 +47,7 @@ load_as_previewed() {
     diff <(cat previewed - <<<"$before" | awk 'NF && !seen[$1]++' | sort) <(levels)
 }
 
-for seed in ${SEEDS:-1 2}; do
+for seed in ${TABLES:-1 2}; do
     rm -rf tables
     "$top/tests/system/e2e/feeds/draw-tables" "$seed" tables
 

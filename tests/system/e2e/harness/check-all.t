@@ -2,7 +2,8 @@
 # Tests .ci/run and tests/prove in a tiny checkout, whose Makefile only notes the targets that were made.
 . "$(dirname "$0")/../lib.sh"
 
-unset MAKEFLAGS
+unset MAKEFLAGS FIRST_SEED
+export SHOUWANG_BUILD=$build
 git init -q "$work/tree" && cd "$work/tree" || exit
 mkdir .ci && cp "$top/.ci/run" .ci && cp "$top/.gitignore" . && ln -s /bin/true .ci/packages
 cat >Makefile <<'END'
@@ -54,6 +55,31 @@ is "$(ON_test="'$top/tests/prove' 2 ../flaky.t" made_by test) $(tail -1 ../outpu
     "0 test flaky, so fix it next: ../flaky.t" "a test that passes only when repeated is named in the last line"
 is "$(ON_test="'$top/tests/prove' 2 ../broken.t" made_by test) $(grep -c flaky ../output)" "1 test 0" \
     "a test that fails twice fails its part"
+
+# The work of busy.t is done by a process that has left its parent.
+cat >../busy.t <<'END'
+#!/bin/sh
+(perl -e '1 while (times)[0] < 1' &) | cat
+echo 1..1; echo ok 1
+END
+for n in {1..20}; do printf '#!/bin/sh\necho 1..1; echo ok 1\n' >"../idle$n.t"; done
+chmod +x ../*.t
+is "$(ON_test="'$top/tests/prove' 2 ../idle*.t ../busy.t" made_by test)" "0 test" "no time makes a run fail"
+is "$(awk '$3 ~ /\.t$/ && $2 == "test" { if (n++ == 0) first = $3 " " ($1 >= 1) } END { print n, first }' ../output)" \
+    "20 ../busy.t 1" "the twenty dearest tests are listed, with the time of all that they started"
+is "$(awk '$1 == "test" || $1 == "total" { print ($3 >= 1) }' ../output | xargs)" "1 1" "and so is each part's processor time"
+
+cat >../untrue.t <<END
+#!/bin/bash
+. "$top/tests/system/e2e/lib.sh"
+printf '\\036{"name":"case list","status":200,"body":{"items":7}}\\n' >>"\$work/responses"
+ok 0 "it has run"
+done_testing
+END
+chmod +x ../untrue.t
+is "$(ON_test="'$top/tests/prove' 2 ../idle1.t ../untrue.t" made_by test) $(grep -c '^../untrue.t: case list' ../output)" \
+    "1 test 1" "a response that breaks the OpenAPI document fails the suite, which names its test"
+like "$(../untrue.t)" "not ok 2 - every response matches" "a script that runs alone checks its own responses"
 
 is "$(made_by --soak seeds-1 seeds-2)" "0 simulate simulate" "a soak runs in parts"
 read -r first second < <(xargs <../seeds)
