@@ -5,6 +5,9 @@
 releases=$top/tests/data/releases
 cd "$work" || exit 1
 
+# is_since VERSION: checks whether $release, a version or its folder, is that version or a later one.
+is_since() { printf '%s\n' "$1" "${release##*/}" | sort -CV; }
+
 # ---- running the county --------------------------------------------------------------------------
 
 # Gives the configuration in $work free ports, and the sink as its gateways. With $pg, it also gets
@@ -35,7 +38,8 @@ unpack() {
 # ---- acting in it --------------------------------------------------------------------------------
 
 idno() { # idno N: prints the identity number of person PN
-    perl -e '$_ = sprintf "610999195801%02d001", shift; $sum = ($sum + $_) * 2 for split //;
+    perl -e '$n = shift() - 1; $_ = sprintf "610999195801%02d%02d1", $n % 31 + 1, $n / 31;
+        $sum = ($sum + $_) * 2 for split //;
         print $_, (1, 0, "X", reverse 2 .. 9)[$sum % 11]' "$1"
 }
 bill() { # bill ID PERSON YUAN
@@ -55,6 +59,7 @@ totp_code() { (run oathtool --totp -b -N "@$(run date +%s)" "$(<secrets/C4.totp)
 latest_case() { items case list --all | jq -rs --arg id "$1" "map(select(.household.id == \$id)) | max_by(.case) | $2"; }
 case_of() { latest_case "$1" .case; }
 state_of() { latest_case "$1" .state.name; }
+is_evaluated() { prints false status_of .county.is_evaluating; }
 is_all_sent() { [ -z "$(items message list --waiting)" ]; }
 resume_gateways() {
     local gateway
@@ -64,8 +69,24 @@ upload_state() { items upload list | jq -r 'select(.name == "医保局12月.csv"
 
 # ---- what it shows -------------------------------------------------------------------------------
 
-ask() { # ask QUERY: prints {QUERY: RESULT}
-    printf '{"%s":%s}\n' "$1" "$(control "http://localhost/api/v1/$1")"
+# ask QUERY…: prints {QUERY: RESULT} for each. One curl asks them all, and a query that is still
+# running is asked again.
+ask() {
+    local result
+    curl -s --unix-socket "$work/data/control" -w $'\036' "${@/#/http://localhost/api/v1/}" >"$work/results"
+    while [ $# -gt 0 ] && read -r -d $'\036' result; do
+        [[ $result != '{"percent":'* ]] || result=$(control "http://localhost/api/v1/$1")
+        printf '{"%s":%s}\n' "$1" "$result"
+        shift
+    done <"$work/results"
+}
+
+# Prints the results that hold the figures. Nothing happened to a family from August to October.
+ask_for_figures() {
+    local queries
+    mapfile -t queries < <(ask 'household/list?all=true' |
+        jq -r '"explain?rule=hospital_bills&household=\(.[].items[].household.id)"' | sort -V)
+    ask "${queries[@]}" report/month\?month=2026-{07,11,12}\&area={平川县,大溪镇,远山镇}
 }
 
 list_columns() { # prints TABLE.COLUMN for each column of $store

@@ -7,9 +7,10 @@
 . "$top/tests/system/e2e/released.sh"
 . "$top/tests/system/e2e/released_checks.sh"
 
+# Listing the interface takes seconds, so the list that is made in the first county serves for all.
 check_interface() {
-    lacks_nothing "$({ list_interface && cat new-columns.txt; } |
-        "$top/tests/system/contract/interface.py" compare "$release/interface.txt" 2>&1)" \
+    [ -e interface.txt ] || { list_interface && cat new-columns.txt; } >interface.txt
+    lacks_nothing "$("$top/tests/system/contract/interface.py" compare "$release/interface.txt" <interface.txt 2>&1)" \
         "every command, option, key, metric, column and field of the API is still there" \
         "These are gone or changed. To break one on purpose, delete its line from" \
         "${release#"$top/"}/interface.txt, and give the upgrade step in daemon/doc/manual/NEWS.md."
