@@ -2,7 +2,7 @@
 """Lists the stored facts in the results of queries, and finds those that are no longer shown.
 
     facts.py list HISTORY <RESULTS     prints the facts, one line for each row of a list
-    facts.py compare FACTS <RESULTS    prints each fact that the results lack
+    facts.py compare FACTS <RESULTS    prints each change, as cures.py reads it
 
 Each line of RESULTS and FACTS is {QUERY: RESULT}. A result may gain members and rows, and its rows
 may change their order. Sentences may be reworded: of a sentence, only the Chinese phrases that
@@ -22,9 +22,15 @@ SENTENCES = re.compile(r'(\w+_)?(text|label)|cause|detail|error|guarantee|instru
 COMPUTED = re.compile(r'(\w+_)?(questions|choices|requirements)|can_\w+|under_\w+|acts|claims'
                       r'|guarantees|income|is_new|later_count|means|messages|newest_application'
                       r'|recent_cases|sample_sms|step_count|suggested_measures|time_left|timeline'
-                      r'|version|views|visit_form')
+                      r'|version|views|visit_form|waiting_count')
 # What has a later time was caused by the queries themselves.
 OPENED_AT = '2026-12-15T10:00'
+# The first of these members that a row has stands for the row in the name of a fact.
+ROW_NAMES = ('case', 'review', 'upload', 'household', 'rule', 'stage', 'name', 'kind', 'cadre',
+             'id')
+
+# The name of a fact, its recorded value, and its present one, which is None if it is gone.
+Change = tuple[str, Any, Any]
 
 
 def is_sentence(key: str, owner: dict[str, Any]) -> bool:
@@ -67,29 +73,47 @@ def to_json(value: Any) -> str:
     return json.dumps(value, ensure_ascii=False, separators=(',', ':'))
 
 
-def missing_rows(path: str, rows: list[Any], shown: list[Any]) -> Iterator[str]:
-    """Matches each row with another of those shown, and reports on the closest if none has it."""
+def name_of(row: Any) -> str:
+    if not isinstance(row, dict):
+        return str(row)
+    value = next((row[key] for key in ROW_NAMES if key in row), '')
+    return str(value.get('id', value.get('name', '')) if isinstance(value, dict) else value)
+
+
+def missing_rows(path: str, rows: list[Any], shown: list[Any]) -> Iterator[Change]:
+    """Matches each row with another of those shown. A row without a match is compared with the
+    closest of those that are left and have its name."""
     unused = list(shown)
+    unmatched = []
     for row in sorted(rows, key=lambda row: -len(to_json(row))):
         match = next((i for i, it in enumerate(unused) if not any(missing(path, row, it))), None)
         if match is not None:
             del unused[match]
         else:
-            closest = min((list(missing(f'{path}[]', row, it)) for it in unused), key=len,
-                          default=[f'{path} lacks a row'])
-            yield from (f'{fault}, in {to_json(row)[:60]}' for fault in closest)
+            unmatched.append(row)
+    for row in unmatched:
+        name = f'{path}[{name_of(row)}]'
+        changes = {i: list(missing(name, row, it)) for i, it in enumerate(unused)
+                   if name_of(it) == name_of(row)}
+        if changes:
+            closest = min(changes, key=lambda i: len(changes[i]))
+            del unused[closest]
+            yield from changes[closest]
+        else:
+            yield name, row, None
 
 
-def missing(path: str, fact: Any, shown: Any) -> Iterator[str]:
+def missing(path: str, fact: Any, shown: Any) -> Iterator[Change]:
     if isinstance(fact, dict) and '~' in fact:
-        yield from (f'{path} lacks {phrase}' for phrase in fact['~'] if phrase not in str(shown))
+        yield from ((f'{path} {phrase}', phrase, None) for phrase in fact['~']
+                    if phrase not in str(shown))
     elif isinstance(fact, dict) and isinstance(shown, dict):
         for key in fact:
             yield from missing(f'{path}.{key}', fact[key], member(key, shown))
     elif isinstance(fact, list) and isinstance(shown, list):
         yield from missing_rows(path, fact, shown)
     elif fact != shown:
-        yield f'{path} was {to_json(fact)[:100]} and is {to_json(shown)[:100]}'
+        yield path, fact, shown
 
 
 def read_results(lines: Iterable[str]) -> dict[str, dict[str, Any]]:
@@ -115,8 +139,9 @@ def main(verb: str, file: str) -> None:
                 print(to_json({query: line}))
     else:
         for query, facts in read_results(text.splitlines()).items():
-            for fault in missing(f'{query} ', facts, results[query]):
-                print(fault)
+            for name, fact, shown in missing(f'{query} ', facts, results[query]):
+                print(name, to_json(fact)[:100], 'gone' if shown is None else to_json(shown),
+                      sep='\t')
 
 
 main(*sys.argv[1:])
