@@ -2,12 +2,14 @@
 # released_checks.sh - what today's programs must do with the county of a release, on either
 # database. tests/data/releases/county.sh says what each household stands for. Source after
 # released.sh.
+# shellcheck source=/dev/null
+. "$top/tests/system/e2e/released_checks_4.1.sh"
 
 # lacks_nothing LOST NAME ADVICE: passes if LOST is empty, and otherwise prints its first lines.
 lacks_nothing() {
     [ -z "$1" ]
     ok $? "$2"
-    [ -z "$1" ] || { head -60 <<<"$1" && printf '%s\n' "($(wc -l <<<"$1") in all)" "${@:3}"; } | sed 's/^/# /'
+    [ -z "$1" ] || { head -300 <<<"$1" && printf '%s\n' "($(wc -l <<<"$1") in all)" "${@:3}"; } | sed 's/^/# /'
 }
 
 start_or_bail_out() { # start_or_bail_out NAME
@@ -16,14 +18,30 @@ start_or_bail_out() { # start_or_bail_out NAME
     ! has_ended "$daemon_pid" || { echo "Bail out! the daemon does not start" && exit 1; }
 }
 
-# shows_everything NAME [EXCEPT]: compares with the release's facts, but not those that match EXCEPT.
+# list_uncured NEWS: compares the results in shown-facts.jsonl and shown-figures.jsonl with those in
+# facts.jsonl and figures.txt. Prints each change that cured.txt does not list, and each wrong entry.
+list_uncured() {
+    local contract=$top/tests/system/contract
+    {
+        "$contract/facts.py" compare facts.jsonl <shown-facts.jsonl
+        "$contract/figures.py" compare figures.txt <shown-figures.jsonl
+    } 2>&1 | "$contract/cures.py" "${release##*/}" "$database" cured.txt "$1" 2>&1
+}
+
+# shows_everything NAME [EXCEPT]: compares with the release's figures, and with its facts apart from
+# those that match EXCEPT.
 shows_everything() {
-    local query
+    local queries
     grep -vE "${2:-^$}" "$release/$database-facts.jsonl" >facts.jsonl
-    lacks_nothing "$(for query in $(jq -r 'keys[]' facts.jsonl | uniq); do ask "$query"; done |
-        "$top/tests/system/contract/facts.py" compare facts.jsonl 2>&1)" "$1" \
-        "Stored data has to open whole. tests/data/releases/README.md says when a value may be" \
-        "deleted from ${release#"$top/"}/*-facts.jsonl."
+    grep -vE "${2:-^$}" "$release/cured.txt" >cured.txt
+    cp "$release/$database-figures.txt" figures.txt
+    mapfile -t queries < <(cut -d'"' -f2 facts.jsonl | uniq)
+    wait_for is_evaluated
+    ask "${queries[@]}" >shown-facts.jsonl
+    ask_for_figures >shown-figures.jsonl
+    lacks_nothing "$(list_uncured "$top/daemon/doc/manual/NEWS.md")" "$1" \
+        "Stored data has to open whole. tests/data/releases/README.md says when a change may be" \
+        "listed in ${release#"$top/"}/cured.txt."
 }
 
 sent() { jq -r --arg to "${1:-}" 'select($to == "" or .to == $to) | .text // .body' sink.jsonl; } # sent [PHONE]
@@ -32,6 +50,10 @@ ask_with_token() { # ask_with_token NAME: prints the status
     curl -s -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(<"secrets/$1.token")" \
         "http://127.0.0.1:$http_port/api/v1/case/list"
 }
+list_tried() { # list_tried CASE: prints the people whom its ladder has sent a message
+    ask "case/show?case=$1" | jq -r '[.[].notifications[] | select(.kind.name == "unacknowledged").name] | join(" ")'
+}
+has_climbed() { [ -n "$(list_tried "$1")" ]; } # has_climbed CASE
 is_intact() { shouwang db verify >>commands.log 2>&1; ok $? "$1"; }
 
 # Prints how often the sink has received each message that the release left in the outbox.
@@ -54,7 +76,7 @@ check_opening() {
     { shouwang config check && (run "$build/shouwangd" --config shouwang.yaml --check-config); } >>commands.log 2>&1
     ok $? "$name: its configuration and rule folder are accepted"
     start_or_bail_out "the daemon opens its database"
-    shows_everything "and shows every fact that the release showed"
+    shows_everything "and shows every fact and figure that the release showed"
     lacks_nothing "$(list_filled_columns | comm -13 - "$release/$database-columns.txt")" \
         "no column has lost its values" "If a migration moves them to another place, delete these lines" \
         "from ${release#"$top/"}/$database-columns.txt."
@@ -62,7 +84,7 @@ check_opening() {
 }
 
 # The steps of 4.0 have neither the family's facts nor the cause that a text named.
-check_papers() {
+check_papers_of_4_0() {
     local approval
     approval=$(shouwang form fill "$(items case list --all | jq -s 'map(select(.household.id == "H2"))[0].case')" approval)
     like "$approval" "人均年收入 | 不详" "a form does not put today's facts above its decisions"
@@ -131,13 +153,19 @@ check_next_day() {
     ok $? "the scheduled text leaves the next morning"
     wait_for has_escalated
     ok $? "the red case's deadline fires"
-    count_steps() { items message list --case "$1" | jq -r .kind.name | grep -c unacknowledged; }
-    is "$(count_steps "$red")" 0 "that red alert, from before the upgrade, climbs no ladder"
-    has_climbed() { [ "$(count_steps "$(case_of H3)")" -gt 0 ]; }
-    wait_for has_climbed
-    ok $? "a new one does, although the rule folder has none"
+    if is_since 4.1; then
+        wait_for has_climbed "$red"
+        ok $? "that red alert climbs the ladder that it had not begun"
+        wait_for has_climbed "$(case_of H3)"
+        ok $? "and so does a new one"
+    else
+        is "$(list_tried "$red")" "" "that red alert, from before the upgrade, climbs no ladder"
+        wait_for has_climbed "$(case_of H3)"
+        ok $? "a new one does, although the rule folder has none"
+    fi
     wait_for is_all_sent
     is "$(count_waiting_messages) $(state_of H7)" "1 1 1 visited" "nothing was sent twice or forgotten"
+    ! is_since 4.1 || check_later_days
     is_intact "the database is still intact"
     stop_daemon
 }
@@ -147,6 +175,7 @@ check_without_snapshot() {
     rm data/shouwang.snapshot
     start_or_bail_out "the county also opens without its snapshot"
     shows_everything "and shows the same"
+    ! is_since 4.1 || check_retracting_second_file_first
     stop_daemon
 }
 
@@ -161,7 +190,7 @@ check_backup() {
     ok $? "the release's backup is restored"
     start_or_bail_out "the daemon opens it"
     # A backup lacks its own audit record and the uploads, which include a subscription and its fault.
-    shows_everything "and shows the same" '^\{"(upload|feed)/list|"kind":\{"name":"fault"|command/db backup'
+    shows_everything "and shows the same" '^(\{")?(upload|feed)/list|"kind":\{"name":"fault"|command/db backup'
     shouwang message release --yes >>commands.log 2>&1
     resume_gateways
     becomes "1 1 1" "its waiting messages leave when they are released" count_waiting_messages
@@ -176,11 +205,12 @@ check_backup() {
 check_county() {
     local release=$1 database=$2 name="${1##*/} on $2"
     check_opening
-    check_papers
+    if is_since 4.1; then check_papers; else check_papers_of_4_0; fi
     check_credentials
     check_messages
     "${@:3}"
     check_waiting_work
+    ! is_since 4.1 || check_waiting_work_of_4_1
     check_next_day
     check_without_snapshot
     check_backup
