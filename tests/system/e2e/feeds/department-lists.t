@@ -10,9 +10,9 @@ rows=${ROWS:-20000}
 
 write_config
 small_county
-for n in $(seq 1 200); do echo "H9$n,610999101201,户$n,none,3,60000,true"; done >>"$work/county/households.csv"
+for n in {1..200} {1001..3000}; do echo "H9$n,610999101201,户$n,none,3,60000,true"; done >>"$work/county/households.csv"
 printf 'id,household,name,idno\nP1,H100421,张三,11010519491231002X\nP2,H100422,李四,440524188001010014\n' >"$work/county/persons.csv"
-for n in $(seq 1 200); do echo "Q$n,H9$n,人$n,"; done >>"$work/county/persons.csv"
+for n in {1..200} {1001..3000}; do echo "Q$n,H9$n,人$n,"; done >>"$work/county/persons.csv"
 sed -i 's/^subject: .*/subject: {person: 人员编号}/' "$work/rules/feeds/医保局.yaml"
 start_daemon
 ok $? "the daemon runs"
@@ -26,7 +26,8 @@ month_end() { # month_end ROWS MARK: prints a list in UTF-8; every hundredth row
         print "平川县2026年3月住院结算清单,,,,,,,\n,,,,,,单位：元,\n";
         print "序号,姓名,人员编号,医疗类别,结算日期,医疗总费用,个人负担,结算单号\n";
         for my $n (1 .. $rows) {
-            my ($id, $day, $paid) = ("Q" . (1 + $n % 200), "2026/3/" . (1 + $n % 28), 10 + $n % 90);
+            my ($id, $day, $paid) = ("Q" . (1001 + $n % 2000), "2026/3/" . (1 + $n % 28), 10 + $n % 90);
+            $paid += 500 if $n % 2000 < 100; # so that these families get a case
             ($id, $day, $paid) = @{$bad[$n / 100 % 4]} if $n % 100 == 50;
             print "$n,人$n,$id,", ($n % 2 ? "普通住院" : "门诊"), ",$day,\"1,200.50\",$paid,$mark$n\n";
         }
