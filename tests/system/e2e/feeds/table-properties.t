@@ -47,7 +47,8 @@ load_as_previewed() {
     diff <(cat previewed - <<<"$before" | awk 'NF && !seen[$1]++' | sort) <(levels)
 }
 
-for seed in ${TABLES:-1 2}; do
+is_sanitized && seeds=3 || seeds="1 2"
+for seed in ${TABLES:-$seeds}; do
     rm -rf tables
     "$top/tests/system/e2e/feeds/draw-tables" "$seed" tables
 
