@@ -37,6 +37,7 @@ struct call {
     struct sw_str text; /* the whole payload of the callback or poll response, NUL-terminated */
     /* the encoding of the fields of a query or form; other payloads are decoded as a whole */
     enum sw_charset charset;
+    bool is_miscoded; /* a field has bytes that do not fit the charset */
     /* the delivery report or reply that is being read, if the payload is JSON */
     const struct sw_json *item;
     const struct sw_xml *xml; /* the root element, if the payload is XML */
@@ -68,7 +69,10 @@ static struct sw_str field(struct call *c, const struct path *path)
     value = c->endpoint->parse == PARSE_XML ? sw_element_text(c->xml, name)
                                             : sw_query_text(c->text, name.p, c->arena);
     value = sw_charset_text(value, c->charset, c->arena);
-    return sw_utf8_check(value) == value.n ? value : ABSENT;
+    if (sw_utf8_check(value) == value.n)
+        return value;
+    c->is_miscoded = true;
+    return ABSENT;
 }
 
 static bool is_plain(struct sw_str s, size_t max)
@@ -274,7 +278,9 @@ static void read_entry(struct call *c)
         else if (!sw_url_decode(&json, c->text))
             sw_buf_str(&json, c->text);
         add_unread(c,
-                   c->out->kind == SW_INBOUND_REPLY
+                   c->is_miscoded ? _("a field is not in the gateway's charset; if the gateway "
+                                      "sends GBK, add charset: GBK to its entry\n")
+                   : c->out->kind == SW_INBOUND_REPLY
                        ? _("id, from or text is missing or malformed\n")
                        : _("the message id or the state is missing or unknown\n"),
                    sw_buf_view(&json));

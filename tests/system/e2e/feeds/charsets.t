@@ -107,6 +107,10 @@ printf 住院 | gbk | reply m1 '&coding=1'
 like "$(replies)" 住院 "Kannel says which replies it has not recoded"
 printf 家里断水了 | reply m2 '&coding=0'
 like "$(replies)" 家里断水了 "and the others are UTF-8"
+printf 李芳 | gbk | reply m4
+lists_cause() { shouwang event rejected --format json | grep -q "add charset: GBK to its entry"; }
+wait_for lists_cause
+ok $? "a reply in another charset than the profile's is kept, with the cause"
 sed -i 's/profile: kannel,/& charset: GBK,/' "$SHOUWANG_CONFIG"
 shouwang rules reload >>"$work/reload.log" 2>&1
 printf 谢伟 | gbk | reply m3

@@ -37,7 +37,7 @@ is $? 0 "a bad one counts"
 event g3 income.year household/H100422 '{"amount":90000,"wages":"不详"}' | publish
 is $? 1 "an income with an unreadable part is refused"
 
-call_in mo "id=m1&from=13700137000&text=$(printf 家里断水了 | gbk | od -An -tx1 | tr ' ' %)"
+call_in mo "id=m1&coding=1&from=13700137000&text=$(printf 家里断水了 | gbk | od -An -tx1 | tr ' ' %)"
 like "$(items review list | jq -r tostring)" 家里断水了 "a reply in GB18030 is read"
 
 for i in {1..1100}; do event "s$i" water.quality area/610999101201 '{"safe":true}'; done | paste -s >"$work/long"
