@@ -37,7 +37,8 @@ is "$(visit C6 /api/v1/upload/list) $(visit C6 '/api/v1/upload/list?format=csv')
     "200 403 200" "a list as a spreadsheet needs the permission to export"
 token=$(shouwang token create other --area 610999000000 --days 1 --allow 'event rejected' --allow free-text --format json | jq -r .token)
 read_with_token() { curl -sf -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"; }
-wait_for read_with_token
+has_list() { read_with_token && jq -e .items "$work/body"; } # and not the progress of a slow query
+wait_for has_list
 is "$(jq '.items | length' "$work/body") $(secrets)" "1 0" "a token gets none either"
 
 rows_of() { shouwang event rejected --import "$1" --format json | jq -r '[.items[].event_id] | sort | join(" ")'; }
@@ -77,12 +78,12 @@ leave() { # leave NAME DAY: uploads such a table without confirming it, and sets
     command_of C6 upload/send "$(printf '%s\n' 身份证号,受灾日期,损毁程度 "11010519491231002X,$2,倒塌" |
         jq -Rsc --arg name "$1" '{key: $name, $name, size: utf8bytelength, data: @base64}')" >/dev/null
     upload=$(jq .upload "$work/body")
-    shouwang upload show "$upload" --wait >/dev/null 2>&1
+    wait_for prints ready upload_state "$upload"
 }
 unconfirmed() { shouwang review list --format json | grep -o 还没有确认导入 | wc -l; }
 leave 倒房一.csv 2026-11-22
 leave 倒房二.csv 2026-11-22
-shouwang upload confirm "$upload" >/dev/null 2>&1
+confirm_upload
 leave 倒房三.csv 2026-11-23
 is "$(unconfirmed)" 0 "its sender has time to read the preview"
 advance 660
