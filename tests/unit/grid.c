@@ -418,6 +418,21 @@ static void test_files(void)
     sw_buf_free(&bytes);
 }
 
+/* A workbook from a Mac may count its days from 1904, which is 1 462 days later than 1900. */
+static void test_xls_since_1904(void)
+{
+    static constexpr char since_1900[] = {0x22, 0, 2, 0, 0, 0}; /* the record DATEMODE */
+    struct sw_buf bytes = {};
+
+    SW_ASSERT(sw_file_read("tests/data/workbooks/bills.xls", 1 << 20, &bytes, nullptr) == SW_OK);
+    char *record = memmem(bytes.p, bytes.n, since_1900, sizeof(since_1900));
+
+    SW_ASSERT(record != nullptr);
+    record[4] = 1;
+    ok_named(sw_str_has(dump(sw_buf_view(&bytes)), "|@2030-12-02|"), "an .xls counts from 1904");
+    sw_buf_free(&bytes);
+}
+
 int main(void)
 {
     test_cells();
@@ -430,6 +445,7 @@ int main(void)
     test_shared_texts();
     test_texts();
     test_files();
+    test_xls_since_1904();
     sw_buf_free(&out);
     return done_testing();
 }
