@@ -27,7 +27,7 @@ export async function visit(county, who, url, { width = 360, browser: own = brow
   const context = await own.newContext({
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
   });
-  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 120000);
+  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 1000 * (Number(process.env.TEST_TIMEOUT) || 120));
   await watchWords(context);
   const page = await context.newPage();
   page.on('console', m => /Failed to load resource|Clear-Site-Data/.test(m.text()) || complaints.push(m.text()));

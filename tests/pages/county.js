@@ -27,7 +27,7 @@ export const people = {
 };
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
-export async function until(what, condition, seconds = 120) {
+export async function until(what, condition, seconds = Number(process.env.TEST_TIMEOUT) || 120) {
   for (let end = Date.now() + seconds * 1000, pause = 20; Date.now() < end; pause = Math.min(2 * pause, 320)) {
     const value = await condition();
     if (value) return value;
