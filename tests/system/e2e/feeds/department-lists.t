@@ -142,7 +142,9 @@ rules:
     message: "自付{{medical.year.within(days(800)).sum(self_paid)}}元"
 END
 sed -i 's/self_payed:/self_paid:/' "$work/rules/feeds/医保局.yaml"
-shouwang rules reload >"$work/reload.txt" 2>&1
+activations() { grep -c 'component=rules msg="active"' "$work/daemon.log"; }
+before=$(activations)
+shouwang rules reload >"$work/reload.txt" 2>&1 && wait_for prints $((before + 1)) activations
 ok $? "rules about a list that replaces become active"
 mkdir "$work/more"
 for table in households persons; do head -1 "$work/county/$table.csv" >"$work/more/$table.csv"; done
