@@ -80,8 +80,8 @@ suite_asan := $(wildcard tests/system/e2e/access/*.t tests/system/e2e/feeds/*.t)
               $(filter-out $(well_formed:%=$(B)/tests/unit/%),$(units)) $(filter-out $(suite_long),$(scenarios))
 suite_rest := $(filter-out $(suite_asan),$(suite_all))
 
-# The long tests that CI runs without ASan: those that it does not run with it, and those that skip
-# a check or draw fewer inputs under it.
+# The tests of CI's part `long`. A long test that the part `asan` runs is left out, unless the test
+# skips a check or draws fewer inputs under ASan.
 lighter_under_asan = $(simulation) $(shell grep -lw is_sanitized $(filter %.t,$(suite_long))) \
                      $(patsubst %.c,$(B)/%,$(shell grep -lw TAP_SLOW tests/unit/*.c))
 suite_plain = $(filter-out $(filter-out $(lighter_under_asan),$(suite_asan)),$(suite_long))

@@ -49,7 +49,8 @@ int main(int argc, char **argv)
     if (argc < 2)
         return 2;
     sw_i18n_init();
-    if (every <= 1) /* a larger distance is for a suite that follows the plain play */
+    /* `make test-long` restarts less often, and leaves the uninterrupted play to `make test`. */
+    if (every <= 1)
         play_once(argv[1], rules, 0, false);
     if (every == 0)
         return done_testing();

@@ -146,7 +146,8 @@ static void report_texts(const struct text_search *s, const struct node *n)
         report_texts(s, n->arg[i]);
 }
 
-/* Checks whether the node uses a shared macro for the second time, and notes the first time. */
+/* Returns true if the node refers to a shared macro that this search has already entered. Otherwise
+ * returns false, and records such a macro as entered, so that each macro is searched only once. */
 static bool is_searched(struct text_search *s, const struct node *n)
 {
     if (!sw_is_shared(n))

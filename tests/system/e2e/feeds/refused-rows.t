@@ -37,7 +37,8 @@ is "$(visit C6 /api/v1/upload/list) $(visit C6 '/api/v1/upload/list?format=csv')
     "200 403 200" "a list as a spreadsheet needs the permission to export"
 token=$(shouwang token create other --area 610999000000 --days 1 --allow 'event rejected' --allow free-text --format json | jq -r .token)
 read_with_token() { curl -sf -o "$work/body" -H "Authorization: Bearer $token" "http://127.0.0.1:$http_port/api/v1/event/rejected"; }
-has_list() { read_with_token && jq -e .items "$work/body"; } # and not the progress of a slow query
+# A slow query first answers with its progress, which has no items.
+has_list() { read_with_token && jq -e .items "$work/body"; }
 wait_for has_list
 is "$(jq '.items | length' "$work/body") $(secrets)" "1 0" "a token gets none either"
 
