@@ -4,7 +4,7 @@ import { execSync } from 'node:child_process';
 import { X509Certificate, createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { chromium } from 'playwright-core';
-import { build } from './county.js';
+import { PATIENCE, build } from './county.js';
 import { watchWords } from './words.js';
 
 const axeSource = fs.readFileSync(new URL('node_modules/axe-core/axe.min.js', import.meta.url), 'utf8');
@@ -27,7 +27,7 @@ export async function visit(county, who, url, { width = 360, browser: own = brow
   const context = await own.newContext({
     baseURL: county.address, viewport: { width, height: heights[width] }, locale: 'zh-CN', timezoneId: 'America/Los_Angeles', ...options,
   });
-  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 1000 * (Number(process.env.TEST_TIMEOUT) || 120));
+  context.setDefaultTimeout(Number(process.env.PAGE_TIMEOUT_MS) || 1000 * PATIENCE);
   await watchWords(context);
   const page = await context.newPage();
   page.on('console', m => /Failed to load resource|Clear-Site-Data/.test(m.text()) || complaints.push(m.text()));

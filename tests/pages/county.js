@@ -27,7 +27,9 @@ export const people = {
 };
 export const phoneOf = who => String(13800138001 + Object.keys(people).indexOf(who));
 
-export async function until(what, condition, seconds = Number(process.env.TEST_TIMEOUT) || 120) {
+export const PATIENCE = Number(process.env.TEST_TIMEOUT) || 120; // seconds
+
+export async function until(what, condition, seconds = PATIENCE) {
   for (let end = Date.now() + seconds * 1000, pause = 20; Date.now() < end; pause = Math.min(2 * pause, 320)) {
     const value = await condition();
     if (value) return value;

@@ -81,12 +81,14 @@ ask() {
     done <"$work/results"
 }
 
+ask_for_costs() { ask "${@/#/explain?rule=hospital_bills\&household=}"; } # ask_for_costs HOUSEHOLD…
+
 # Prints the results that hold the figures. Nothing happened to a family from August to October.
 ask_for_figures() {
-    local queries
-    mapfile -t queries < <(ask 'household/list?all=true' |
-        jq -r '"explain?rule=hospital_bills&household=\(.[].items[].household.id)"' | sort -V)
-    ask "${queries[@]}" report/month\?month=2026-{07,11,12}\&area={平川县,大溪镇,远山镇}
+    local households
+    mapfile -t households < <(ask 'household/list?all=true' | jq -r '.[].items[].household.id' | sort -V)
+    ask_for_costs "${households[@]}"
+    ask report/month\?month=2026-{07,11,12}\&area={平川县,大溪镇,远山镇}
 }
 
 list_columns() { # prints TABLE.COLUMN for each column of $store

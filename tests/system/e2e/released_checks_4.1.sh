@@ -12,7 +12,7 @@ read_case_numbers() {
 show_case() { ask "case/show?case=${cases[$1]}" | jq -r ".[] | $2"; } # show_case HOUSEHOLD FILTER
 answer() { shouwang case act "${cases[$1]}" "$3" --by "$2" "${@:4}" >>commands.log 2>&1; } # answer HOUSEHOLD CADRE ACTION [OPTION…]
 costs() { # costs HOUSEHOLD…
-    ask "${@/#/explain?rule=hospital_bills\&household=}" | jq -rs 'map(.[].explained_rules[0].terms[0].left_side.quantity) | join(" ")'
+    ask_for_costs "$@" | jq -rs 'map(.[].explained_rules[0].terms[0].left_side.quantity) | join(" ")'
 }
 retract() { # retract FILE
     shouwang event retract "$(ask upload/list | jq -r --arg name "$1" '.[].items[] | select(.name == $name).import')" \
