@@ -29,8 +29,8 @@ static void put_cell(const struct sw_grid_cell *c)
 static void put_rows(struct sw_grid *g)
 {
     for (const struct sw_grid_row *row; (row = sw_grid_next(g)) != NULL; sw_buf_char(&out, ';')) {
-        sw_buf_printf(&out, "%u%s%s", row->line, row->is_hidden ? " hidden" : "",
-                      row->fault != NULL ? " fault" : "");
+        sw_buf_printf(&out, "%u%s%s%s", row->line, row->is_hidden ? " hidden" : "",
+                      row->is_struck ? " struck" : "", row->fault != NULL ? " fault" : "");
         for (size_t i = 0; i < row->n && out.n < 1000; i++) {
             sw_buf_char(&out, i == 0 ? ':' : '|');
             put_cell(sw_grid_at(row, i));
@@ -88,8 +88,10 @@ static void make(struct archive *a, const char *rows, const char *format)
     sw_buf_printf(&sheet, "<worksheet>%s</worksheet>", rows);
     sw_buf_printf(&styles,
                   "<styleSheet><numFmts><numFmt numFmtId='170' formatCode='%s'/></numFmts>"
+                  "<fonts><font/><font><strike/></font><font><strike val='0'/></font></fonts>"
                   "<cellStyleXfs><xf numFmtId='14'/></cellStyleXfs><cellXfs><xf/>"
-                  "<xf numFmtId='170'/><xf numFmtId='31'/><xf numFmtId='9'/></cellXfs>"
+                  "<xf numFmtId='170'/><xf numFmtId='31'/><xf numFmtId='9' fontId='2'/>"
+                  "<xf fontId='1'/></cellXfs><dxfs><dxf><font><strike/></font></dxf></dxfs>"
                   "</styleSheet>",
                   format);
     make_workbook(a, sw_buf_view(&sheet),
@@ -106,6 +108,8 @@ static const char *const sheets[][2] = {
      "1:|||#1;"},
     {"<row><c t='s'><v>2</v></c></row><row/><row hidden='1'><c><v>3.0</v></c></row>",
      "3 hidden:#3;"},
+    {"<row><c s='4' t='s'><v>0</v></c></row><row><c s='4'/></row><row><c><v>1</v></c></row>",
+     "1 struck:张三;3:#1;"},
     {"<row><c t='s'><v>3</v></c><c t='str'><v>_x005F_x000D__xD842__xDFB7__x12</v></c></row>",
      "1:a\rb|_x000D_𠮷_x12;"},
     {"<row><c t='inlineStr'><v>300</v><is><t>3</t><t>00</t></is></c></row>", "1:300;"},
@@ -329,6 +333,33 @@ static void test_shared_texts(void)
                  "huge counts cost nothing");
 }
 
+/* The styles 0 and 1 have the fonts 3 and 5. Only the last font is struck through, and it has the
+ * number 5 because none has the number 4. */
+static void test_xls_fonts(void)
+{
+    const struct sw_str begin = SW_STR("\0\6\5\0");
+    struct sw_buf stream = {};
+    struct sw_buf file = {};
+
+    put_record(&stream, 0x809, begin);
+    put_record(&stream, 0x85, SW_STR("\0\1\0\0\0\0\1\0S"));
+    for (int i = 0; i < 5; i++)
+        put_record(&stream, 0x31, (struct sw_str){(char[4]){[2] = i == 4 ? 8 : 2}, 4});
+    put_record(&stream, 0xe0, SW_STR("\3\0\0\0"));
+    put_record(&stream, 0xe0, SW_STR("\5\0\0\0"));
+    put_record(&stream, 0x0a, SW_STR(""));
+    sw_buf_printf(&stream, "%*s", 256 - (int)stream.n, "");
+    put_record(&stream, 0x809, begin);
+    put_record(&stream, 0x204, SW_STR("\0\0\0\0\1\0\1\0\0a"));
+    put_record(&stream, 0x204, SW_STR("\1\0\0\0\0\0\1\0\0b"));
+    put_record(&stream, 0xbd, SW_STR("\2\0\0\0\0\0\6\0\0\0\1\0\12\0\0\0\1\0"));
+    put_record(&stream, 0x0a, SW_STR(""));
+    make_compound_file(&file, sw_buf_view(&stream));
+    check(sw_buf_view(&file), "1 struck:a;2:b;3 struck:#1|#2;", "a font that is struck through");
+    sw_buf_free(&stream);
+    sw_buf_free(&file);
+}
+
 /* ---- text files, and files that are no tables --------------------------------------------- */
 
 #define XML_2003                                                                                   \
@@ -345,6 +376,9 @@ static const char *const texts[][2] = {
      "1:a|<a|b c;2:1|2\n3|^b c;"},
     {"<html><meta charset=gbk><TABLE><TR style='display:none'><TD>\xd0\xd5\xc3\xfb</TABLE>",
      "1 hidden:姓名;"},
+    {"<table><tr><td><s>a</s><tr><td>b<td><s><br></s><tr style='text-decoration:line-through'>"
+     "<td>c<tr><td style='text-decoration: line-through'>d<tr><td>e</table>",
+     "1 struck:a;2:b;3 struck:c;4 struck:d;5:e;"},
     {"<table><tr><td x:num='12.345'>12.35<td x:num='2'>2万元<td "
      "x:num>007<script>x</script></table>",
      "1:#12.345|2万元|007;"},
@@ -357,6 +391,12 @@ static const char *const texts[][2] = {
               "<Data ss:Type='Number'>0.5</Data></Cell><Cell ss:Index='5'><Data ss:Type='DateTime'>"
               "2026-03-01T08:30:00.000</Data></Cell></Row></Table></Worksheet></Workbook>",
      "2 hidden:a|<a|#0.5(%)||@2026-03-01 08:30:00;"},
+    {XML_2003 "<Style ss:ID='s'><Font ss:StrikeThrough='1'/><NumberFormat ss:Format='Percent'/>"
+              "</Style><Style ss:ID='p'><Font/></Style><Worksheet><Table><Row><Cell ss:StyleID='s'>"
+              "<Data ss:Type='Number'>1</Data></Cell></Row><Row ss:StyleID='s'><Cell><Data>b</Data>"
+              "</Cell></Row><Row ss:StyleID='s'><Cell ss:StyleID='p'><Data>c</Data></Cell><Cell/>"
+              "</Row></Table></Worksheet></Workbook>",
+     "1 struck:#1(%);2 struck:b;3:c;"},
     {XML_2003 "<Worksheet><Table><Row>", DAMAGED},
     {" \n", "it is empty"},
     {"%PDF-1.7", "it is a PDF"},
@@ -443,6 +483,7 @@ int main(void)
     test_damage();
     test_budget();
     test_shared_texts();
+    test_xls_fonts();
     test_texts();
     test_files();
     test_xls_since_1904();

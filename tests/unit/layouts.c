@@ -189,6 +189,12 @@ static void test_cells(void)
     has(got, "\"self_paid\":12345.68,");
     has(got, "3 medical.bill");
     has(got, "1 rows are hidden, the first in line 3");
+    got = import(
+        BOOK("<Style ss:ID=\"s\"><Font ss:StrikeThrough=\"1\"/></Style>" SHEET(
+            "一月", TITLES("个人负担") ROW(BILL("J1") CELL("ss:StyleID=\"s\"", "Number", "700")))),
+        NULL);
+    has(got, "2 medical.bill");
+    has(got, "1 rows are struck through, the first in line 2");
     got = import(BOOK(SHEET("一月", TITLES("个人负担") ROW(BILL("J1") CELL(
                                         "ss:MergeDown=\"1\"", "Number", "700")) ROW(BILL("J2")))),
                  NULL);

@@ -201,8 +201,8 @@ struct table_sheet {
     bool states_end;        /* its attribute SW_STATES_END */
     struct table_row row;   /* the current row */
     const struct sw_grid_row *typed; /* the current row as the grid returned it */
-    uint64_t hidden;
-    uint32_t first_hidden;
+    uint64_t hidden, struck;         /* the data rows that are hidden, or struck through */
+    uint32_t first_hidden, first_struck;
     SW_ROWS(struct table_skipped) skipped;
     SW_ROWS(struct table_unread) unread;
     SW_ROWS(struct table_doubt) doubts;

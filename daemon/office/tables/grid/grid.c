@@ -259,6 +259,7 @@ void sw_grid_close(struct sw_grid *g)
     free(g->sheets.at);
     free(g->custom_formats.at);
     free(g->styles.at);
+    free(g->fonts.at);
     free(g->cells);
     sw_buf_free(&g->text);
     sw_arena_free(&g->row_arena);

@@ -60,6 +60,7 @@ struct sw_grid_row {
     size_t n;
     const struct sw_grid_cell *cells;
     bool is_hidden; /* hidden by hand or by a filter */
+    bool is_struck; /* at least one of its values is struck through */
     /* NULL, or why a line of delimited text cannot be split: an untranslated message, to be passed
      * to _(). The only cell then holds the whole line. */
     const char *fault;

@@ -18,11 +18,12 @@ enum {
     GRID_TEXT_MAX = 4 * 32767 /* bytes in one cell; Excel allows 32 767 characters */
 };
 
-/* What a number format means for the value of a cell; see struct sw_grid_cell. */
+/* What a number format or style means for a cell; see struct sw_grid_cell. */
 struct grid_format {
     const char *unit;
     uint8_t scale;
     bool is_date, is_percent;
+    bool is_struck; /* a style's font is struck through */
 };
 
 /* A custom number format, which the styles of a workbook refer to by `id`. */
@@ -43,11 +44,13 @@ struct grid_open_range {
     char *text;
 };
 
-/* A cell of a sheet that is held in memory. SW_GRID_EMPTY marks its row as hidden. */
+enum grid_mark { GRID_HIDDEN, GRID_STRUCK };
+
+/* A cell of a sheet that is held in memory. SW_GRID_EMPTY only marks its row. */
 struct grid_stored_cell {
     uint32_t line;
     uint16_t column;
-    uint16_t style; /* index in the grid's `styles` */
+    uint16_t style; /* index in the grid's `styles`, or the enum grid_mark */
     enum sw_grid_kind kind;
     uint32_t length;
     union {
@@ -92,7 +95,8 @@ struct sw_grid {
     SW_ROWS(struct grid_sheet) sheets;
     SW_ROWS(struct grid_custom_format) custom_formats;
     SW_ROWS(struct grid_format) styles;
-    bool since_1904; /* dates count from 1904 instead of 1900 */
+    SW_ROWS(bool) fonts; /* whether each is struck through */
+    bool since_1904;     /* dates count from 1904 instead of 1900 */
 
     /* The position. `sheet` is NULL before the first sw_grid_start(). */
     struct grid_sheet *sheet;
@@ -142,8 +146,12 @@ bool grid_is_document(struct sw_grid *g);
 struct grid_format grid_format_of(struct sw_str code);
 /* Defines the custom number format `id`. */
 void grid_add_format(struct sw_grid *g, int64_t id, struct sw_str code);
-/* Appends a style with the custom or built-in number format `id`. */
-void grid_add_style(struct sw_grid *g, int64_t id);
+/* Appends a font. */
+void grid_add_font(struct sw_grid *g, bool is_struck);
+/* Appends a style with the custom or built-in number format `id`, and the index of its font. */
+void grid_add_style(struct sw_grid *g, int64_t id, size_t font);
+/* Checks whether a style is struck through. An unknown style is not. */
+bool grid_is_struck(const struct sw_grid *g, size_t style);
 /* Parses a decimal number with an optional exponent. Returns false, without a failure, if the text
  * is not a finite number. */
 bool grid_parse_number(struct sw_str text, double *out);
@@ -166,8 +174,8 @@ void grid_store_text(struct sw_grid *g, struct grid_place at, enum sw_grid_kind 
                      struct sw_str text);
 /* Stores a number, with the index of its style. */
 void grid_store_number(struct sw_grid *g, struct grid_place at, double number, size_t style);
-/* Marks the row of `at` as hidden. */
-void grid_store_hidden(struct sw_grid *g, struct grid_place at);
+/* Marks the row of `at` as hidden or struck through. */
+void grid_store_mark(struct sw_grid *g, struct grid_place at, enum grid_mark mark);
 /* Implements a reader's `start` for stored sheets. */
 bool grid_stored_start(struct sw_grid *g);
 /* Implements a reader's `next` for stored sheets. */

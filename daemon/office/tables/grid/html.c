@@ -13,6 +13,7 @@ struct table {
     uint32_t next_column;
     SW_ROWS(uint32_t) taken; /* for each column, the last line that a rowspan covers */
     bool in_cell;
+    bool is_row_struck, is_struck;
     struct sw_buf text;
     /* The stored number that a spreadsheet noted beside the displayed text. Only LibreOffice also
      * notes its format. */
@@ -78,12 +79,21 @@ static void end_cell(struct sw_grid *g, struct table *t)
     if (!t->in_cell)
         return;
     t->in_cell = false;
+    if (t->is_struck && text.n > 0)
+        grid_store_mark(g, t->at, GRID_STRUCK);
     if (is_error(text))
         grid_store_text(g, t->at, SW_GRID_ERROR, text);
     else if (t->has_number && (t->has_style || is_bare_number(text)))
         grid_store_number(g, t->at, t->number, t->has_style ? t->style : SIZE_MAX);
     else
         grid_store_text(g, t->at, SW_GRID_TEXT, text);
+}
+
+/* Checks whether an element strikes its text through. Style sheets are not read. */
+static bool strikes(const char *name, const char **attributes)
+{
+    return strcmp(name, "s") == 0 || strcmp(name, "strike") == 0 || strcmp(name, "del") == 0 ||
+           sw_str_has(grid_attribute(attributes, "style"), "line-through");
 }
 
 static void begin_row(struct sw_grid *g, struct table *t, const char **attributes)
@@ -94,7 +104,8 @@ static void begin_row(struct sw_grid *g, struct table *t, const char **attribute
     t->at.line++;
     t->next_column = 0;
     if (sw_str_has(style, "display:none") || sw_str_has(style, "display: none"))
-        grid_store_hidden(g, t->at);
+        grid_store_mark(g, t->at, GRID_HIDDEN);
+    t->is_row_struck = strikes("tr", attributes);
 }
 
 static void begin_cell(struct sw_grid *g, struct table *t, const char **attributes)
@@ -123,6 +134,7 @@ static void begin_cell(struct sw_grid *g, struct table *t, const char **attribut
     t->at.column = range.left;
     t->next_column = range.right + 1;
     t->in_cell = true;
+    t->is_struck = t->is_row_struck || strikes("td", attributes);
     sw_buf_clear(&t->text);
     t->has_style = grid_parse_number(grid_attribute(attributes, "sdval"), &t->number) &&
                    !sw_str_has(grid_attribute(attributes, "sdnum"), "BOOLEAN");
@@ -161,6 +173,8 @@ static void on_start(void *parser, const xmlChar *element, const xmlChar **pairs
         begin_cell(p->g, t, attributes);
     else if (t != NULL && (strcmp(name, "br") == 0 || strcmp(name, "p") == 0))
         sw_buf_char(&t->text, '\n');
+    else if (t != NULL)
+        t->is_struck |= strikes(name, attributes);
 }
 
 static void on_end(void *parser, const xmlChar *element)

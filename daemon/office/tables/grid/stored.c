@@ -31,10 +31,10 @@ void grid_store_number(struct sw_grid *g, struct grid_place at, double number, s
                                     .style = (uint16_t)(style < UINT16_MAX ? style : UINT16_MAX)});
 }
 
-void grid_store_hidden(struct sw_grid *g, struct grid_place at)
+void grid_store_mark(struct sw_grid *g, struct grid_place at, enum grid_mark mark)
 {
     at.column = 0;
-    store(g, at, (struct grid_stored_cell){.kind = SW_GRID_EMPTY});
+    store(g, at, (struct grid_stored_cell){.kind = SW_GRID_EMPTY, .style = mark});
 }
 
 static int by_line(const void *a, const void *b)
@@ -66,7 +66,9 @@ bool grid_stored_next(struct sw_grid *g)
             break;
         if (cell->line != g->row.line)
             g->row = (struct sw_grid_row){.line = cell->line};
-        if (cell->kind == SW_GRID_EMPTY)
+        if (cell->kind == SW_GRID_EMPTY && cell->style == GRID_STRUCK)
+            g->row.is_struck = true;
+        else if (cell->kind == SW_GRID_EMPTY)
             g->row.is_hidden = true;
         else if (cell->kind == SW_GRID_NUMBER)
             *grid_cell(g, cell->column) = grid_number(g, cell->number, cell->style);

@@ -95,7 +95,13 @@ void grid_add_format(struct sw_grid *g, int64_t id, struct sw_str code)
         *SW_ADD(g->custom_formats) = (struct grid_custom_format){id, grid_format_of(code)};
 }
 
-void grid_add_style(struct sw_grid *g, int64_t id)
+void grid_add_font(struct sw_grid *g, bool is_struck)
+{
+    if (grid_hold(g, sizeof(is_struck)))
+        *SW_ADD(g->fonts) = is_struck;
+}
+
+void grid_add_style(struct sw_grid *g, int64_t id, size_t font)
 {
     /* The built-in formats 27 to 36 and 50 to 58 are Chinese dates. */
     struct grid_format format = {.is_percent = id == 9 || id == 10,
@@ -108,7 +114,13 @@ void grid_add_style(struct sw_grid *g, int64_t id)
         if (g->custom_formats.at[i].id == id)
             format = g->custom_formats.at[i].format;
     }
+    format.is_struck = font < g->fonts.n && g->fonts.at[font];
     *SW_ADD(g->styles) = format;
+}
+
+bool grid_is_struck(const struct sw_grid *g, size_t style)
+{
+    return style < g->styles.n && g->styles.at[style].is_struck;
 }
 
 /* ---- values ------------------------------------------------------------------------------- */

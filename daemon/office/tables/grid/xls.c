@@ -12,6 +12,7 @@ enum {
     END_OF_FILE = 0x0a,
     DATE_1904 = 0x22,
     FILE_PASS = 0x2f,
+    FONT = 0x31,
     CONTINUE = 0x3c,
     BOUND_SHEET = 0x85,
     MUL_RK = 0xbd,
@@ -212,12 +213,19 @@ static void store_formula(struct xls *x)
         store_truth_or_error(x, field(x, 8, 1), kind == IS_ERROR);
 }
 
+static void note_style(struct xls *x, uint32_t style)
+{
+    if (grid_is_struck(x->g, style))
+        grid_store_mark(x->g, x->at, GRID_STRUCK);
+}
+
 /* Stores the value of a record that starts with a row, a column and a style. */
 static void store_cell(struct xls *x)
 {
     x->at.line = field(x, 0, 2) + 1;
     x->at.column = field(x, 2, 2);
     x->awaits_string = false;
+    note_style(x, field(x, 4, 2));
     switch (x->type) {
     case FORMULA: store_formula(x); break;
     case LABEL_SST: store_shared_text(x); break;
@@ -227,8 +235,10 @@ static void store_cell(struct xls *x)
         break;
     case RK:
     case MUL_RK:
-        for (size_t at = 4; at + 6 <= x->record.n; at += 6, x->at.column++)
+        for (size_t at = 4; at + 6 <= x->record.n; at += 6, x->at.column++) {
             grid_store_number(x->g, x->at, rk_number(field(x, at + 2, 4)), field(x, at, 2));
+            note_style(x, field(x, at, 2));
+        }
         break;
     default: grid_store_text(x->g, x->at, SW_GRID_TEXT, take_text(x, 6, 2));
     }
@@ -254,7 +264,8 @@ static void read_sheet_record(struct xls *x)
         break;
     case ROW:
         if ((field(x, 12, 1) & ROW_IS_HIDDEN) != 0)
-            grid_store_hidden(x->g, (struct grid_place){x->at.sheet, field(x, 0, 2) + 1, 0});
+            grid_store_mark(x->g, (struct grid_place){x->at.sheet, field(x, 0, 2) + 1, 0},
+                            GRID_HIDDEN);
         break;
     case MERGE_CELLS:
         for (size_t at = 2; at + 8 <= x->record.n; at += 8)
@@ -275,6 +286,15 @@ static void read_format(struct xls *x)
     grid_add_format(x->g, id, take_text(x, 2, x->is_unicode ? 2 : 1));
 }
 
+static void read_font(struct xls *x)
+{
+    enum { FONT_IS_STRUCK = 8, UNUSED_FONT = 4 }; /* the fonts' numbers leave one out */
+
+    if (x->g->fonts.n == UNUSED_FONT)
+        grid_add_font(x->g, false);
+    grid_add_font(x->g, (field(x, 2, 1) & FONT_IS_STRUCK) != 0);
+}
+
 static void read_sheet_name(struct xls *x)
 {
     bool is_hidden = (field(x, 4, 1) & 3) != 0;
@@ -290,7 +310,8 @@ static void read_global_record(struct xls *x)
     case FILE_PASS: grid_locked(x->g); break;
     case DATE_1904: x->g->since_1904 = field(x, 0, 2) != 0; break;
     case FORMAT: read_format(x); break;
-    case XF: grid_add_style(x->g, field(x, 2, 2)); break;
+    case FONT: read_font(x); break;
+    case XF: grid_add_style(x->g, field(x, 2, 2), field(x, 0, 2)); break;
     case BOUND_SHEET: read_sheet_name(x); break;
     case SST: read_shared_texts(x); break;
     default: break;

@@ -33,7 +33,7 @@ struct xlsx {
     SW_ROWS(struct sw_str) texts;
     struct sw_buf value, text; /* the contents of <v>, and of all <t> of a cell or shared text */
     bool in_phonetic;          /* inside <rPh>, a guide to pronunciation */
-    bool in_list;              /* inside <numFmts> or <cellXfs> */
+    bool in_list;              /* inside <numFmts>, <fonts> or <cellXfs> */
     uint32_t line, next_column;
     struct cell cell;
     bool has_value; /* the row has a value */
@@ -206,21 +206,33 @@ static void on_workbook(struct grid_xml *x, const char *name, const char **attri
                    state.n > 0 && !sw_str_is(state, "visible"));
 }
 
+static bool is_style_list(const char *name)
+{
+    return is(name, "numFmts") || is(name, "fonts") || is(name, "cellXfs");
+}
+
 static void on_style_start(struct grid_xml *x, const char *name, const char **attributes)
 {
     struct xlsx *w = workbook_of(x);
     uint32_t id = grid_attribute_int(attributes, "numFmtId", 0);
 
-    w->in_list |= is(name, "numFmts") || is(name, "cellXfs");
-    if (w->in_list && is(name, "numFmt"))
+    w->in_list |= is_style_list(name);
+    if (!w->in_list)
+        return;
+    if (is(name, "numFmt"))
         grid_add_format(x->g, id, grid_attribute(attributes, "formatCode"));
-    if (w->in_list && is(name, "xf"))
-        grid_add_style(x->g, id);
+    else if (is(name, "font"))
+        grid_add_font(x->g, false);
+    else if (is(name, "strike") && x->g->fonts.n > 0)
+        x->g->fonts.at[x->g->fonts.n - 1] =
+            grid_attribute(attributes, "val").n == 0 || grid_attribute_is_true(attributes, "val");
+    else if (is(name, "xf"))
+        grid_add_style(x->g, id, grid_attribute_int(attributes, "fontId", 0));
 }
 
 static void on_style_end(struct grid_xml *x, const char *name)
 {
-    workbook_of(x)->in_list &= !is(name, "numFmts") && !is(name, "cellXfs");
+    workbook_of(x)->in_list &= !is_style_list(name);
 }
 
 /* Returns the file that names the sheets. Fails with advice if the archive is not a workbook. */
@@ -396,9 +408,11 @@ static void end_cell(struct sw_grid *g, struct xlsx *w)
         return;
     }
     cell = value_of(g, w);
-    w->has_value |= cell.kind != SW_GRID_EMPTY;
-    if (cell.kind != SW_GRID_EMPTY)
-        *grid_cell(g, w->cell.column) = cell;
+    if (cell.kind == SW_GRID_EMPTY)
+        return;
+    w->has_value = true;
+    g->row.is_struck |= grid_is_struck(g, w->cell.style);
+    *grid_cell(g, w->cell.column) = cell;
 }
 
 static void on_sheet_start(struct grid_xml *x, const char *name, const char **attributes)

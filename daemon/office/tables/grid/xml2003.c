@@ -6,11 +6,12 @@ struct xml2003 {
     struct grid_xml xml;
     struct sw_str unread;
     SW_ROWS(struct sw_str) style_ids; /* parallel to the grid's `styles` */
-    struct sw_buf style_id, type, data;
+    struct sw_buf type, data;
     struct grid_place at;
     uint32_t next_column;
     size_t style;
     bool in_sheet, in_comment, has_formula;
+    bool is_row_struck, is_struck; /* a cell without a style is struck through if its row is */
 };
 
 static int64_t read_text(void *source, char *to, size_t size)
@@ -30,24 +31,42 @@ static void set(struct sw_buf *buffer, struct sw_str text)
     sw_buf_str(buffer, text);
 }
 
-static void add_style(struct xml2003 *r, struct sw_str code)
+static void add_style(struct xml2003 *r, struct sw_str id)
 {
     struct sw_grid *g = r->xml.g;
+
+    if (!grid_hold(g, sizeof(struct grid_format) + sizeof(struct sw_str)))
+        return;
+    *SW_ADD(g->styles) = (struct grid_format){};
+    *SW_ADD(r->style_ids) = grid_keep(g, id);
+}
+
+static void set_format(struct grid_format *style, struct sw_str code)
+{
     struct grid_format format = grid_format_of(code);
 
     /* Dates have a type of their own, and a code may be a name such as "Standard". */
     format.is_date = false;
     format.is_percent |= sw_str_is(code, "Percent");
-    if (!grid_hold(g, sizeof(format) + sizeof(struct sw_str)))
-        return;
-    *SW_ADD(g->styles) = format;
-    *SW_ADD(r->style_ids) = grid_keep(g, sw_buf_view(&r->style_id));
+    format.is_struck = style->is_struck;
+    *style = format;
+}
+
+/* Returns the index of an element's style, or the number of styles if it has none. */
+static size_t find_style(struct xml2003 *r, const char **attributes)
+{
+    const struct sw_str id = grid_attribute(attributes, "StyleID");
+    size_t i = id.n == 0 ? r->style_ids.n : 0;
+
+    while (i < r->style_ids.n && !sw_str_eq(r->style_ids.at[i], id))
+        i++;
+    grid_spend(r->xml.g, id.n == 0 ? 0 : i);
+    return i;
 }
 
 static void begin_cell(struct xml2003 *r, const char **attributes)
 {
     struct sw_grid *g = r->xml.g;
-    struct sw_str style = grid_attribute(attributes, "StyleID");
     uint32_t left = grid_attribute_int(attributes, "Index", r->next_column + 1) - 1;
     uint32_t right = left + grid_attribute_int(attributes, "MergeAcross", 0);
     uint32_t bottom = r->at.line + grid_attribute_int(attributes, "MergeDown", 0);
@@ -59,11 +78,8 @@ static void begin_cell(struct xml2003 *r, const char **attributes)
     sw_buf_clear(&r->data);
     grid_add_merge(g, &g->sheets.at[r->at.sheet],
                    (struct grid_range){r->at.line, bottom, left, right});
-    for (r->style = 0; r->style < r->style_ids.n; r->style++) {
-        if (sw_str_eq(r->style_ids.at[r->style], style))
-            break;
-    }
-    grid_spend(g, r->style);
+    r->style = find_style(r, attributes);
+    r->is_struck = r->style < r->style_ids.n ? grid_is_struck(g, r->style) : r->is_row_struck;
 }
 
 static void end_cell(struct xml2003 *r)
@@ -72,6 +88,8 @@ static void end_cell(struct xml2003 *r)
     struct sw_str type = sw_buf_view(&r->type);
     struct sw_grid_cell cell = {.kind = SW_GRID_TEXT, .text = sw_buf_view(&r->data)};
 
+    if (r->is_struck && cell.text.n > 0)
+        grid_store_mark(g, r->at, GRID_STRUCK);
     if (sw_str_is(type, "Number") && grid_parse_number(cell.text, &cell.number)) {
         grid_store_number(g, r->at, cell.number, r->style);
         return;
@@ -91,11 +109,16 @@ static void end_cell(struct xml2003 *r)
 static void on_start(struct grid_xml *x, const char *name, const char **attributes)
 {
     struct xml2003 *r = SW_CONTAINER(x, struct xml2003, xml);
+    /* A <Font> in a sheet formats a part of a text, and belongs to no style. */
+    struct grid_format *style =
+        r->in_sheet || x->g->styles.n == 0 ? NULL : &x->g->styles.at[x->g->styles.n - 1];
 
     if (strcmp(name, "Style") == 0) {
-        set(&r->style_id, grid_attribute(attributes, "ID"));
-    } else if (strcmp(name, "NumberFormat") == 0) {
-        add_style(r, grid_attribute(attributes, "Format"));
+        add_style(r, grid_attribute(attributes, "ID"));
+    } else if (style != NULL && strcmp(name, "NumberFormat") == 0) {
+        set_format(style, grid_attribute(attributes, "Format"));
+    } else if (style != NULL && strcmp(name, "Font") == 0) {
+        style->is_struck = grid_attribute_is_true(attributes, "StrikeThrough");
     } else if (strcmp(name, "Worksheet") == 0) {
         r->at = (struct grid_place){.sheet = x->g->sheets.n};
         r->in_sheet = grid_add_sheet(x->g, grid_attribute(attributes, "Name"), false);
@@ -105,7 +128,8 @@ static void on_start(struct grid_xml *x, const char *name, const char **attribut
         r->at.line = grid_attribute_int(attributes, "Index", r->at.line + 1);
         r->next_column = 0;
         if (grid_attribute_is_true(attributes, "Hidden"))
-            grid_store_hidden(x->g, r->at);
+            grid_store_mark(x->g, r->at, GRID_HIDDEN);
+        r->is_row_struck = grid_is_struck(x->g, find_style(r, attributes));
         r->at.line += grid_attribute_int(attributes, "Span", 0); /* further empty rows */
     } else if (strcmp(name, "Cell") == 0) {
         begin_cell(r, attributes);
@@ -147,7 +171,6 @@ static bool open_xml2003(struct sw_grid *g)
                               .on_end = on_end};
     grid_xml_run(&r.xml);
     grid_xml_free(&r.xml);
-    sw_buf_free(&r.style_id);
     sw_buf_free(&r.type);
     sw_buf_free(&r.data);
     sw_buf_free(&g->text);

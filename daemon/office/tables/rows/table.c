@@ -259,6 +259,8 @@ static void take_row(struct table_sheet *t)
         t->part->facts.hidden += t->typed->is_hidden;
         if (t->typed->is_hidden && t->hidden++ == 0)
             t->first_hidden = t->row.line;
+        if (t->typed->is_struck && t->struck++ == 0)
+            t->first_struck = t->row.line;
         if (t->file->why.n > 0)
             add_result(t, SW_ROW_REFUSED, true, &t->file->why);
         else

@@ -125,7 +125,7 @@ void sw_table_put_choices(const struct sw_table *t, struct sw_jw *w);
 void sw_table_put_titles(const struct sw_table *t, struct sw_jw *w);
 
 /* Appends lines for a report: how each sheet was recognised or why it was not read, the columns
- * that are not read, and the hidden and skipped rows so far. */
+ * that are not read, and the hidden, struck and skipped rows so far. */
 void sw_table_describe(const struct sw_table *t, struct sw_buf *out);
 
 /* A row that was refused by sw_table_next() or by the daemon. */

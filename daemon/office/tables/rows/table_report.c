@@ -101,6 +101,11 @@ void sw_table_describe(const struct sw_table *t, struct sw_buf *out)
             sw_buf_printf(out,
                           _("%llu rows are hidden, the first in line %u; they are imported too\n"),
                           (unsigned long long)sheet->hidden, sheet->first_hidden);
+        if (sheet->struck > 0)
+            sw_buf_printf(
+                out,
+                _("%llu rows are struck through, the first in line %u; they are imported too\n"),
+                (unsigned long long)sheet->struck, sheet->first_struck);
         for (size_t k = 0; k < sheet->skipped.n; k++)
             describe_skipped(sheet, &sheet->skipped.at[k], out);
         for (size_t k = 0; k < sheet->unread.n; k++)
