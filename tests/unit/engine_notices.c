@@ -8,6 +8,7 @@
 #include "../lib/tap.h"
 #include "base/text/utf8.h"
 #include "core/engine/cases/monitoring/routine.h"
+#include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/storms_internal.h"
 #include "core/engine/notify/tracking_internal.h"
@@ -649,6 +650,56 @@ static void test_held_once(void)
     close_county(&c);
 }
 
+/* ---- tables ------------------------------------------------------------------------------- */
+
+static void lose(struct county *c, int from, int until)
+{
+    for (int i = from; i < until; i++) {
+        char subject[32];
+
+        snprintf(subject, sizeof(subject), "household/H%c%c", 'a' + i / 26, 'a' + i % 26);
+        send_event(c, "loss", subject, "", "");
+    }
+}
+
+/* Begins a table this many seconds before midnight, with twelve losses in each of `villages`. */
+static void begin_table(struct county *c, int seconds, int villages)
+{
+    *c = (struct county){};
+    open_county(c);
+    pass_to(c, sw_zone_midnight(c->rules->schema->zone, c->seen.first + 1) - seconds * SW_SECOND);
+    feed(c, SW_IN_BATCH, SW_STR(SW_TABLE_BEGINS));
+    lose(c, 0, villages * HOUSEHOLDS / VILLAGES);
+}
+
+static void test_tables(void)
+{
+    static struct county c;
+
+    begin_table(&c, 40000, 2);
+    ok_named(c.seen.by_case[0][0].is_notified, "alerts below the bound do not wait for a table");
+    send_event(&c, "hurt", "household/Hai", "", "");
+    ok_named(c.seen.by_case[8][1].is_notified, "nor does a case that turns red");
+    send_event(&c, "bill", "household/Hbv", "\"paid\":200", "");
+    county_restart(&c);
+    feed(&c, SW_IN_BATCH, SW_STR(SW_TABLE_ENDS));
+    is_int_named(sw_n_storms(c.e), 1, "another rule's alert makes no storm of the county");
+    is_int_named(sw_held_case_count(c.e), 19, "the rest is held, also in the first village");
+    close_county(&c);
+
+    begin_table(&c, 40000, 1);
+    pass_to(&c, c.now + 600 * SW_SECOND);
+    ok_named(c.seen.by_case[8][1].is_notified, "a local disaster outlasts a table without an end");
+    close_county(&c);
+
+    begin_table(&c, 60, 2);
+    feed(&c, SW_IN_OUTAGE, SW_STR("begin"));
+    pass_to(&c, c.now + 3600 * SW_SECOND);
+    feed(&c, SW_IN_OUTAGE, SW_STR("end"));
+    is_int_named(sw_held_case_count(c.e), 20, "a table is evaluated before its day's counts end");
+    close_county(&c);
+}
+
 /* ---- many at once ------------------------------------------------------------------------- */
 
 /* No storm is held, and the second of two villages' alerts exceeds the day's budget. */
@@ -706,6 +757,7 @@ int main(void)
     is_int_named((int64_t)kinds, HAPPENINGS, "all of it happened");
     test_long_group();
     test_held_once();
+    test_tables();
     notify_many(100);
     test_pairs();
     test_departure();

@@ -83,6 +83,17 @@ void sw_engine_free(struct sw_engine *e)
 
 /* ---- inputs ------------------------------------------------------------------------------- */
 
+static enum sw_verdict apply_batch(struct sw_engine *e, const struct sw_input *in)
+{
+    if (sw_str_is(in->body, SW_TABLE_BEGINS))
+        sw_storm_begin_table(e);
+    else if (sw_str_is(in->body, SW_TABLE_ENDS))
+        sw_storm_end_table(e);
+    else
+        return sw_deferral_apply(e, in);
+    return SW_VERDICT_ACCEPTED;
+}
+
 static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const struct sw_input *in) = {
     [SW_IN_EVENT] = sw_cloudevent_apply,
     [SW_IN_REPLY] = sw_reply_apply,
@@ -94,7 +105,7 @@ static enum sw_verdict (*const apply[SW_INPUTS])(struct sw_engine *e, const stru
     [SW_IN_RESTORED] = sw_restored_apply,
     [SW_IN_UPGRADE] = sw_upgrade_apply,
     [SW_IN_FEED_STATE] = sw_feed_state_apply,
-    [SW_IN_BATCH] = sw_deferral_apply,
+    [SW_IN_BATCH] = apply_batch,
     [SW_IN_SET_ASIDE] = sw_set_aside_apply,
     [SW_IN_EMERGENCY] = sw_emergency_apply,
     [SW_IN_VOICE] = sw_voice_apply,

@@ -58,8 +58,9 @@ static enum state state_of_wait(enum sw_wait waits)
     static const enum state states[WAITS] = {
         [WAIT_NOTHING] = SENDING, [WAIT_TURN] = SENDING,    [WAIT_QUIET] = QUIET,
         [WAIT_GROUP] = BUNDLING,  [WAIT_BUDGET] = BUNDLING, [WAIT_MORNING] = MORNING,
-        [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD,     [WAIT_APPROVAL] = APPROVAL};
-    static_assert(WAITS == 10, "each reason to wait has a state");
+        [WAIT_OVERDUE] = DAILY,   [WAIT_STORM] = FLOOD,     [WAIT_APPROVAL] = APPROVAL,
+        [WAIT_TABLE] = SENDING};
+    static_assert(WAITS == 11, "each reason to wait has a state");
 
     return states[waits];
 }

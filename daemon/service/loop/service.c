@@ -121,7 +121,7 @@ void sw_service_rehearse(struct sw_service *p)
     /* The work that is under way, and the senders who wait for it, are the parent's. */
     p->with_writer = 0;
     p->open->waiters.n = 0;
-    p->next_source = NULL;
+    p->next_source = p->table_source = NULL;
     p->orders.n = 0;
     p->long_messages = NULL;
     p->preparation.stage = PREPARATION_IDLE;

@@ -250,6 +250,12 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *offer);
  * closes the entry of a resubmitted row. Returns false, like sw_service_push(), if there is no
  * capacity. */
 bool sw_service_note_row(struct sw_service *p, const struct sw_offer *o);
+/* Announces that the next events of `source` are one table, which the storm guard evaluates whole
+ * if it has enough `rows` to make a storm. Nothing is logged until one of them changes something.
+ */
+void sw_service_begin_table(struct sw_service *p, const struct sw_source *source, int64_t rows);
+/* Ends that table. If the service takes no inputs now, the guard stops waiting by itself. */
+void sw_service_end_table(struct sw_service *p);
 /* Reports a suspected emergency if a feed that reports emergencies has sent a table which cannot be
  * read. One that `is_polled` counts once a day. Does nothing while the service takes no inputs. */
 void sw_service_note_unread_table(struct sw_service *p, struct sw_str feed, bool is_polled);

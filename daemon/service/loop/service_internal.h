@@ -149,6 +149,8 @@ struct sw_service {
     const struct sw_source *next_source;
     /* holds the strings of `next`, the record of the ruleset that waits to be activated */
     struct sw_arena next_texts;
+    /* the source that is offering a table which the storm guard evaluates whole, or NULL */
+    const struct sw_source *table_source;
     struct batch *open, *spare;
     size_t with_writer;
     struct sw_heard heard[HEARD_MAX]; /* a ring, to which `n_heard` entries have been added */

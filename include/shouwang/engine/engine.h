@@ -47,7 +47,8 @@ enum sw_input_kind {
     /* Lets a burst of events about one household be evaluated once instead of after each event.
      * With the body "defer", further events of the household that the previous input evaluated are
      * only recorded. With "evaluate", all households that were put off in this way are evaluated
-     * now. Both inputs belong to one commit. */
+     * now. Both inputs belong to one commit. The bodies SW_TABLE_BEGINS and SW_TABLE_ENDS enclose
+     * the rows of a table instead, which the storm guard then evaluates whole. */
     SW_IN_BATCH,
     /* A piece of work has crashed the daemon twice. The body is its key; see set_aside.h. */
     SW_IN_SET_ASIDE,
@@ -58,6 +59,9 @@ enum sw_input_kind {
     SW_IN_VOICE,
     SW_INPUTS
 };
+
+#define SW_TABLE_BEGINS "table begins"
+#define SW_TABLE_ENDS   "table ends"
 
 struct sw_input {
     /* The input's sequence number in the log, which it keeps only if it is accepted. */
@@ -294,6 +298,8 @@ sw_day sw_engine_trouble(const struct sw_engine *e, const struct sw_feed *f,
  * it has so many events that further evaluations are worth putting off with SW_IN_BATCH. Otherwise
  * returns SW_NONE. */
 uint32_t sw_engine_evaluated(const struct sw_engine *e);
+/* Checks whether SW_TABLE_BEGINS is in force. It lapses after a few minutes. */
+bool sw_engine_in_table(const struct sw_engine *e);
 
 /* ---- persisted decisions ------------------------------------------------------------------ */
 

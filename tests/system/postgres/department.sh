@@ -92,8 +92,8 @@ identity_numbers() { # identity_numbers COUNT: prints those of persons 1 to COUN
     }' "$1"
 }
 
-# start_county FAMILIES: starts a new county with the shipped rules. Family Hn has the member
-# ${idno[n]}; the ten numbers after the last are not registered. Texts go to the sink.
+# start_county FAMILIES [PER_TOWNSHIP]: starts a new county with the shipped rules. Family Hn has the
+# member ${idno[n]}; the ten numbers after the last are not registered. Texts go to the sink.
 start_county() {
     mapfile -t -O 1 idno < <(identity_numbers $(($1 + 10)))
     [ -n "${sink_port:-}" ] || start_sink
@@ -103,14 +103,18 @@ start_county() {
     write_config
     small_county
     printf 'id,name,leader\nT1,石桥村工作队,C2\n' >"$work/county/teams.csv"
-    identity_numbers "$1" | (cd "$work/county" && awk '
+    identity_numbers "$1" | (cd "$work/county" && awk -v size="${2:-$1}" '
         BEGIN {
             print "id,area,name,kind,members_n,income_12m,cushion" >"households.csv"
             print "id,household,name,idno" >"persons.csv"
             print "id,household,area,cadre,team\nA0,,610999101201,,T1" >"assignments.csv"
         }
+        { town = "610999" 101 + int((NR - 1) / size) }
+        NR > size && NR % size == 1 {
+            print town "000,第" NR "乡,610999000000\n" town "201,第" NR "村," town "000" >>"areas.csv"
+        }
         {
-            print "H" NR ",610999101201,周明,none,4,60000,1" >"households.csv"
+            print "H" NR "," town "201,周明,none,4,60000,1" >"households.csv"
             print "P" NR ",H" NR ",周明," $1 >"persons.csv"
             print "A" NR ",H" NR ",,C1," >"assignments.csv"
         }')

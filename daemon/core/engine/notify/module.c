@@ -76,6 +76,7 @@ void sw_notify_walk(struct sw_walk *w, struct sw_notify *m)
     WALK_ROWS(w, m->silences);
     WALK_ROWS(w, m->phones);
     WALK_FIELD(w, m->voice);
+    WALK_FIELD(w, m->table_until);
 }
 
 /* ---- persisted rows ----------------------------------------------------------------------- */

@@ -580,6 +580,12 @@ static bool merge_correction(struct sw_engine *e, struct sw_notice *n,
     return n->waits != WAIT_FINISHED || !is_wrong(e, n, t);
 }
 
+/* Checks whether a storm holds the notice, or may do so at the end of a table. */
+static bool is_withheld(const struct sw_notice *n)
+{
+    return n->waits == WAIT_STORM || n->waits == WAIT_TABLE;
+}
+
 /* Returns the rule that a waiting notice names once the request `t` has joined it. */
 static uint32_t merged_cause(const struct sw_engine *e, const struct sw_notice *n,
                              const struct sw_notice_request *t)
@@ -587,7 +593,7 @@ static uint32_t merged_cause(const struct sw_engine *e, const struct sw_notice *
     if (t->kind == NOTICE_QUESTION && sw_is_alert(n->kind) && !sw_is_preliminary(n->kind))
         return n->rule;
     /* A storm holds a notice by its rule, and must not hold other news with it. */
-    if (!sw_is_alert(n->kind) || n->waits == WAIT_STORM)
+    if (!sw_is_alert(n->kind) || is_withheld(n))
         return t->rule;
     return sw_graver_cause(e, sw_case_at(e, n->index)->subject, t->rule, n->rule);
 }
@@ -599,7 +605,7 @@ static void combine(struct sw_engine *e, struct sw_notice *n, const struct sw_no
     const uint8_t old = n->kind;
     const uint32_t place = n->place;
     const uint32_t rule = merged_cause(e, n, t);
-    const bool is_withheld = n->waits == WAIT_STORM;
+    const bool was_withheld = is_withheld(n);
 
     set_content(e, n, t);
     n->kind = merged_kind(old, t->kind);
@@ -609,10 +615,10 @@ static void combine(struct sw_engine *e, struct sw_notice *n, const struct sw_no
     if (n->waits == WAIT_NOTHING || n->waits == WAIT_TURN ||
         (n->waits == WAIT_STORM && sw_is_first(old) && sw_is_preliminary(t->kind)))
         return;
-    if (is_withheld || sw_level_is_urgent(e, sw_notice_level(e, n)) ||
+    if (was_withheld || sw_level_is_urgent(e, sw_notice_level(e, n)) ||
         (n->kind != old && (sw_is_preliminary(old) || sw_is_preliminary(n->kind)))) {
         /* A storm must not hold an alert that it has let pass, merely because it got worse. */
-        n->waited = n->passed_guard = sw_is_alert(old) && !sw_is_preliminary(old) && !is_withheld;
+        n->waited = n->passed_guard = sw_is_alert(old) && !sw_is_preliminary(old) && !was_withheld;
         /* An advisory that becomes a question as it falls due must not wait for another morning. */
         n->missed |= n->waits == WAIT_MORNING && sw_is_preliminary(n->kind) && n->until <= e->now;
         sw_notice_renew(e, n);

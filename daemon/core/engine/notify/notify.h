@@ -48,6 +48,9 @@ enum sw_wait {
     WAIT_OVERDUE,  /* The notice waits for a supervisor's daily digest of overdue cases. */
     WAIT_STORM,    /* A storm holds the notice until its turn or the storm's release. */
     WAIT_APPROVAL, /* The notice waits for the decision on its case's withdrawal. */
+    /* The notice may be part of a storm, which is decided at the end of the table that is being
+     * stored. */
+    WAIT_TABLE,
     /* The notice waits for its turn in the send queue, because the engine sends only a limited
      * number of notices per input. */
     WAIT_TURN,

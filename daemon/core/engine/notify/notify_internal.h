@@ -144,6 +144,8 @@ struct sw_notify {
     SW_ROWS(struct sw_phone) phones;
     /* The name of the gateway that places calls, or empty. It is a fact, and so is replayed. */
     char voice[64];
+    /* Until when the storm guard awaits the end of a table, or 0. It is replayed too. */
+    sw_time table_until;
 };
 
 /* Checks whether a kind of notice comes before any order to visit: a question or an advisory. */

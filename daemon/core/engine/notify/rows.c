@@ -10,9 +10,8 @@ const char *const sw_notice_kinds[] = {
     "ended",          "storm",        "witness",  "owners",    "applications", "feed",
     "reviews",        "review_ended", "restored", "warning",   "emergency",    "confirmation",
     "unacknowledged", "words",        NULL};
-static const char *const waits[] = {"nothing", "quiet",    "group", "budget",
-                                    "morning", "overdue",  "storm", "approval",
-                                    "turn",    "finished", NULL};
+static const char *const waits[] = {"nothing", "quiet",    "group", "budget", "morning",  "overdue",
+                                    "storm",   "approval", "table", "turn",   "finished", NULL};
 
 #define NOTICE(name, m, is_) COLUMN(name, struct sw_notice, m, is_)
 static const struct sw_member notice_columns[] = {

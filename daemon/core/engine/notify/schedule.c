@@ -261,7 +261,7 @@ static void follow_changed_cases(struct sw_engine *e)
         for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
             if ((is_red && sw_is_news(n->kind) &&
                  (n->waits == WAIT_QUIET || n->waits == WAIT_GROUP || n->waits == WAIT_BUDGET)) ||
-                is_prompt_outdated(e, n))
+                (n->waits == WAIT_TABLE && sw_skips_storms(e, index)) || is_prompt_outdated(e, n))
                 sw_notice_renew(e, n);
         }
     }
@@ -388,6 +388,8 @@ void sw_notice_fire(struct sw_engine *e, uint32_t i)
         sw_morning_send(e, n->to);
     } else if (n->waits == WAIT_OVERDUE && !e->ctx.outage) {
         sw_overdue_send(e, n->to);
+    } else if (n->waits == WAIT_TABLE) {
+        sw_storm_evaluate_table(e);
     } else {
         n->missed = n->missed || n->waits == WAIT_BUDGET;
         sw_notice_renew(e, n);

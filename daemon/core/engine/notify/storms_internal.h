@@ -40,6 +40,9 @@ void sw_alerts_uncount(struct sw_engine *e, uint32_t index);
 /* Detects storms: holds the new notices of rules that have raised far more alerts today than usual,
  * and notifies the county of each new storm. */
 void sw_storm_guard(struct sw_engine *e);
+/* Holds or lets pass all notices that wait for the end of a table, by the present counts.
+ * Invalidates pointers to notices. */
+void sw_storm_evaluate_table(struct sw_engine *e);
 /* Checks whether the rule has raised enough alerts today for a storm, and no supervisor has
  * released them. If `rule` is SW_NONE, checks the total of all rules, without the alerts that are
  * held already. */

@@ -212,8 +212,10 @@ void sw_upload_applied(struct sw_uploads *all, struct sw_str later)
     struct sw_upload_job *job = all->current;
 
     sw_upload_list_refusals(job);
-    if (later.n == 0)
+    if (later.n == 0) {
+        sw_service_end_table(all->service);
         report_faults(all, job);
+    }
     if (later.n > 0 && (job->folder.n == 0 || job->is_posted)) {
         /* The upload came from no folder or reader, so a user is waiting for it. Report the reason
          * instead of retrying. */
@@ -284,6 +286,7 @@ static void advance(struct sw_uploads *all)
         } else if (is_due) {
             all->current = job;
             job->state = SW_UPLOAD_APPLYING;
+            sw_service_begin_table(all->service, &all->source, job->rows);
             sw_apply_start(all);
         }
     }

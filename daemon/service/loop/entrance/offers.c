@@ -3,6 +3,7 @@
 #include "core/engine/evaluate/emergency.h"
 #include "core/engine/feeds/holds.h"
 #include "core/model/register/register_rows.h"
+#include "core/rules/rules.h"
 #include "entrance_internal.h"
 #include "service/loop/rehearsal.h"
 #include "service/loop/repeats.h"
@@ -73,6 +74,14 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
         sw_service_rebuild_if_due(p);
 }
 
+/* Logs the beginning of the table whose event `o` has just been stored, unless that is in force. */
+static void log_table(struct sw_service *p, const struct sw_offer *o)
+{
+    if (p->table_source != NULL && o->source == p->table_source && !sw_engine_in_table(p->engine) &&
+        !sw_engine_in_backfill(p->engine))
+        sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR(SW_TABLE_BEGINS));
+}
+
 /* Runs an offer's stages, and returns false if it has to wait. Sets *repeats_row if it is a row of
  * the register that the engine has taken for a repeat. */
 static bool run_stages(struct sw_service *p, const struct sw_offer *o, bool *repeats_row)
@@ -84,6 +93,7 @@ static bool run_stages(struct sw_service *p, const struct sw_offer *o, bool *rep
                                        .text = o->without_id.n > 0 ? o->without_id : o->body,
                                        .stage = o->is_retry ? SW_RETRYING : SW_APPLYING};
     struct incoming in = {.service = p, .offer = *o, .original = o->body, .arena = &arena};
+    const int64_t pos = p->applied_pos;
     bool taken;
 
     p->offer = (struct sw_arena){0};
@@ -91,6 +101,8 @@ static bool run_stages(struct sw_service *p, const struct sw_offer *o, bool *rep
     in.crashes = sw_attempt_begin(&attempt);
     taken = sw_entrance_run_offer(&in) != STAGE_LATER;
     sw_attempt_end(&attempt);
+    if (taken && in.verdict == SW_VERDICT_ACCEPTED && p->applied_pos > pos)
+        log_table(p, o);
     *repeats_row = in.verdict == SW_VERDICT_DUPLICATE && o->is_row && in.offer.is_valid &&
                    sw_is_register_row(&in.offer.event) &&
                    sw_json_get(in.offer.tree, "sequence") == NULL;
@@ -176,6 +188,22 @@ bool sw_service_drop(struct sw_service *p, const struct sw_offer *o)
         (struct waiter){o->source, o->token, {SW_ACK_STORED, "", SW_STR(""), 0}};
     end_offer(p, o);
     return true;
+}
+
+void sw_service_begin_table(struct sw_service *p, const struct sw_source *source, int64_t rows)
+{
+    p->table_source = rows > sw_engine_rules(p->engine)->sending.storm_least ? source : NULL;
+}
+
+void sw_service_end_table(struct sw_service *p)
+{
+    p->table_source = NULL;
+    /* A full batch is no obstacle, since alerts wait for this one input. */
+    if (p->closing || p->dead || sw_service_awaits_rebuild(p) || !sw_engine_in_table(p->engine))
+        return;
+    sw_service_evaluate_deferred(p);
+    sw_service_apply_own(p, SW_IN_BATCH, p->now, SW_STR(SW_TABLE_ENDS));
+    end_offer(p, &(struct sw_offer){.kind = SW_IN_BATCH});
 }
 
 void sw_service_note_unread_table(struct sw_service *p, struct sw_str feed, bool is_polled)

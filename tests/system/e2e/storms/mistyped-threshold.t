@@ -1,7 +1,8 @@
 #!/bin/bash
 # Tests storms through the CLI. The alerts from a mistyped threshold are held and listed,
-# and end when it is corrected.
+# and end when it is corrected. A table of mistyped amounts is evaluated whole.
 . "$(dirname "$0")/../lib.sh"
+. "$top/tests/system/postgres/department.sh"
 use_overlay # the test edits or quotes its rule
 
 write_config
@@ -57,6 +58,37 @@ wait_for is_calm
 is "$(status_of .county.open_case_count)" 0 "a typo that was put right at once leaves no case"
 is "$(status_of .county.storm_count)" 0 "and no storm"
 is "$(items message list | wc -l)" 0 "and no one was notified"
+
+# ---- a table is evaluated whole, in whatever order its rows are -------------------------------------
+new_county() { stop_daemon && overlay= && start_county 600 150; }
+bills_of() { # bills_of N…: writes a table with a bill of 32 000 yuan for each of these families
+    local n
+    echo setl_id,certno,setl_time,med_type,psn_pay
+    for n; do echo "b$n,${idno[n]},2026-12-14,21,32000"; done
+} >"$work/bills.csv"
+held() { status_of '"\(.county.open_case_count) cases, \(.county.storm_count) storm"' && items storm list | jq .held_count; }
+
+new_county
+bills_of {1..600}
+shouwang event import --quiet "$work/bills.csv" 2>>"$work/import.log"
+is "$(held | xargs)" "600 cases, 1 storm 570" "the first township of a sorted file is no local disaster"
+
+new_county
+(umask 077 && echo unused >"$work/yibao.password")
+sqlite3 "$work/bills.db" ".import --csv '$work/bills.csv' setl_d"
+odbc="Driver=SQLite3;Database=$work/bills.db" subscribe
+read_table >/dev/null
+is "$(held | xargs)" "600 cases, 1 storm 570" "nor is that of a subscription's read"
+table_marks() { db "select count(*) from event where body like 'table %'"; }
+marks=$(table_marks)
+read_table >/dev/null
+is "$(table_marks)" "$marks" "an unchanged read logs neither a beginning nor an end"
+
+new_county
+bills_of {151..160} {301..310} {1..150}
+shouwang event import --quiet "$work/bills.csv" 2>>"$work/import.log"
+is "$(held | xargs)" "170 cases, 0 storm" "a local disaster is no storm, although other townships come first"
+becomes 0 "and each of its alerts is sent, or waits to be bundled" unnotified
 
 stop_daemon
 done_testing

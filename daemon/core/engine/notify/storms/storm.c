@@ -11,7 +11,8 @@
  *
  * A local disaster is not a storm. That covers alerts caused by an event over the whole area, and
  * alerts caused by events that nearly all lie in one village or township. Each household has only
- * one case, so many such alerts mean many affected households. */
+ * one case, so many such alerts mean many affected households. The first rows of a sorted table
+ * look like that too, so the alerts beyond the bound wait until all its rows have been counted. */
 #include "base/text/i18n.h"
 #include "core/engine/notify/notify_internal.h"
 #include "core/engine/notify/storms_internal.h"
@@ -25,7 +26,10 @@ enum {
      * alerts for the second kind is this many times that for the first. */
     COUNTY_LEAST = 5,
     /* The longest gap between a department's monthly tables, allowing for a week of holidays. */
-    PEAK_DAYS = 40
+    PEAK_DAYS = 40,
+    /* This many scattered alerts are a storm, whatever the rest of their table says. Further ones
+     * are held at once, so that the table's end does not have to hold tens of thousands. */
+    SURELY_WIDE = 1000
 };
 
 /* A storm is named after the rule that caused it. The alerts found when a county goes live come
@@ -33,6 +37,8 @@ enum {
 #define GO_LIVE "*go-live"
 /* The rows of a file are separate inputs, so the county's text waits this long for the rest. */
 #define REPORT_DELAY (5 * 60 * SW_SECOND)
+/* The longest wait for the end of a table, which never comes if its import is lost. */
+#define TABLE_PATIENCE (10 * 60 * SW_SECOND)
 
 /* Returns the most alerts that the rule raised on one of the last PEAK_DAYS. Held ones count if a
  * supervisor has released their storm, on whichever day. */
@@ -367,6 +373,27 @@ static bool is_ordinary_and_serious(const struct sw_engine *e, const struct sw_n
     return !n->by_standard && sw_level_is_serious(e, sw_notice_level(e, n));
 }
 
+/* Makes the new notice `first` wait for the end of the table that is being stored, with the others
+ * that hold_case() would hold. The wait ends before midnight, when the counts begin again. Returns
+ * false if there is no table to wait for. */
+static bool await_table(struct sw_engine *e, const struct sw_notice *first)
+{
+    const sw_time day_ends = sw_local_midnight(e, e->today + 1) - SW_SECOND;
+    const sw_time until = e->notify->table_until < day_ends ? e->notify->table_until : day_ends;
+
+    if (until <= e->now || first->by_time)
+        return false;
+    for (struct sw_notice *n = sw_first_notice(e, first->index); n != NULL;
+         n = sw_next_notice(e, n)) {
+        const bool had_passed = n->passed_guard;
+
+        if (n == first || (n->waits == WAIT_NOTHING && sw_reports_causes(n->kind)))
+            sw_notice_wait(e, n, WAIT_TABLE, until, SW_STR(""));
+        n->passed_guard = had_passed;
+    }
+    return true;
+}
+
 /* Holds the case of the new notice `i` if it is part of a flood. `spread` caches an enum spread for
  * each rule. */
 static void guard(struct sw_engine *e, uint32_t i, uint8_t *spread)
@@ -390,8 +417,22 @@ static void guard(struct sw_engine *e, uint32_t i, uint8_t *spread)
 
         spread[n->rule] = are_many && sw_alerts_are_local(e, n->rule) ? SPREAD_LOCAL : SPREAD_WIDE;
     }
+    if ((spread[n->rule] == SPREAD_LOCAL || sw_alerts_of(e, n->rule)->n <= SURELY_WIDE) &&
+        await_table(e, n))
+        return;
     if (n->by_standard || spread[n->rule] == SPREAD_WIDE)
         hold(e, i, by_rule ? n->rule : SW_NONE);
+}
+
+/* Lets the notices of a case pass that wait for the end of a table. */
+static void stop_awaiting_table(struct sw_engine *e, uint32_t index)
+{
+    for (struct sw_notice *n = sw_first_notice(e, index); n != NULL; n = sw_next_notice(e, n)) {
+        if (n->waits != WAIT_TABLE)
+            continue;
+        n->passed_guard = true;
+        sw_notice_renew(e, n);
+    }
 }
 
 /* Keeps a held case's notices together when it gets one that is no part of a flood. A new alert
@@ -403,10 +444,12 @@ static void keep_together(struct sw_engine *e, struct sw_notice *n)
     if (n->waits != WAIT_NOTHING || !sw_is_alert(n->kind) || !sw_notice_is_ready(e, n))
         return;
     number = sw_storm_holding(e, n->index);
-    if (!sw_is_preliminary(n->kind))
+    if (!sw_is_preliminary(n->kind)) {
+        stop_awaiting_table(e, n->index);
         sw_storm_release_early(e, n->index, "有了新情况");
-    else if (sw_is_held(e, n->index) && sw_storm_get(e, number)->state == STORM_HELD)
+    } else if (sw_is_held(e, n->index) && sw_storm_get(e, number)->state == STORM_HELD) {
         hold_notice(e, n, number, SW_STR(""));
+    }
 }
 
 void sw_storm_guard(struct sw_engine *e)
@@ -421,6 +464,46 @@ void sw_storm_guard(struct sw_engine *e)
     }
     for (uint32_t i = 0; i < m->fresh.n; i++)
         keep_together(e, &m->notices.at[m->fresh.at[i]]);
+}
+
+/* ---- tables ------------------------------------------------------------------------------- */
+
+bool sw_engine_in_table(const struct sw_engine *e)
+{
+    return e->ctx.received < e->notify->table_until;
+}
+
+void sw_storm_begin_table(struct sw_engine *e)
+{
+    e->notify->table_until = e->ctx.received + TABLE_PATIENCE;
+}
+
+void sw_storm_end_table(struct sw_engine *e)
+{
+    e->notify->table_until = 0;
+    if (!e->ctx.replaying)
+        sw_storm_evaluate_table(e);
+}
+
+void sw_storm_evaluate_table(struct sw_engine *e)
+{
+    struct sw_notify *m = e->notify;
+    uint8_t *spread = SW_ARENA_ARRAY(&e->arena, uint8_t, e->rules->n_rules + 1);
+    const uint32_t first = m->fresh.n;
+
+    for (uint32_t i = 0; i < m->notices.n; i++) {
+        if (m->notices.at[i].waits == WAIT_TABLE)
+            sw_notice_renew(e, &m->notices.at[i]);
+    }
+    /* The storms of single rules come first, since the county's total leaves out what they hold. */
+    for (int by_total = 0; by_total < 2 && e->rules->sending.storm_factor != 0; by_total++) {
+        for (uint32_t i = first; i < m->fresh.n; i++) {
+            const struct sw_notice *n = sw_notice_get(e, m->fresh.at[i]);
+
+            if (is_guarded(e, n) && (by_total || sw_storm_is_too_much(e, n->rule)))
+                guard(e, m->fresh.at[i], spread);
+        }
+    }
 }
 
 /* ---- releasing ---------------------------------------------------------------------------- */

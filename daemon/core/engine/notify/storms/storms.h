@@ -38,6 +38,10 @@ struct sw_str sw_storm_label(struct sw_engine *e, const struct sw_storm *s);
 /* Holds the first messages about cases that have just been requested in the storm of go-live. Call
  * it after each sw_clocks_end_backfill(). */
 void sw_storm_hold_go_live(struct sw_engine *e);
+/* Applies SW_TABLE_BEGINS. Alerts that may be part of a storm then wait for the table's end. */
+void sw_storm_begin_table(struct sw_engine *e);
+/* Applies SW_TABLE_ENDS, which holds those alerts or lets them pass. */
+void sw_storm_end_table(struct sw_engine *e);
 /* Checks whether a storm is that of go-live, which has no rule. */
 bool sw_storm_is_go_live(const struct sw_engine *e, const struct sw_storm *s);
 /* Returns the index of the storm that holds a notice about the case, or SW_NONE. */
