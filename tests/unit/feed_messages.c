@@ -29,16 +29,18 @@ static struct sw_layouts parse_layouts(struct sw_str texts)
     return all;
 }
 
-/* Reads a message by the layouts on the lines of `layouts`, which are called a, b and so on. */
+/* Reads messages by the layouts on the lines of `layouts`, which are called a, b and so on. Returns
+ * what the last message gives. */
 static struct sw_feed_rows read_rows(const char *layouts, const char *text)
 {
     struct sw_layouts all = parse_layouts(sw_str(layouts));
     struct sw_feed_reader *reader = sw_feed_reader_new(&all);
     struct sw_feed_message m = {.feed = SW_STR("his"), .now = NOW};
-    struct sw_feed_rows rows;
+    struct sw_feed_rows rows = {.unfit = SW_STR("no JSON")};
 
-    m.json = sw_feed_messages_parse(&arena, sw_str(text), &m.topic);
-    sw_feed_reader_read(reader, &m, &arena, &rows);
+    for (m.json = sw_feed_messages_parse(&arena, sw_str(text), &m.topic); m.json != NULL;
+         m.json = m.json->next)
+        sw_feed_reader_read(reader, &m, &arena, &rows);
     for (struct sw_feed_row *row = rows.first; row != NULL; row = row->next)
         row->layout = sw_arena_str(&arena, row->layout);
     sw_feed_reader_free(reader);
@@ -125,6 +127,21 @@ static void test_values(void)
           "no layout takes this message; the nearest is a, for which it lacks total");
     gives(BILL "messages: {}, cancelled: [{header: op, is: D}], " PAID, HEAD "\"op\":\"d\"}",
           "rowvoid", "a true");
+}
+
+static void test_broken_characters(void)
+{
+    const char *plain = BILL "messages: {}, " PAID;
+
+    gives(plain,
+          HEAD "\"paid\":5,\"x\\u0000\":\"A\\u0000B\\u0000\",\"y\":[\"\\ud83d\",\"\\ude00\"]}",
+          "data", "a {\"self_paid\":5}");
+    gives(plain, HEAD "\"paid\":1}\n" HEAD "\"paid\":\"5\\u0000\\u0000\"}", "data",
+          "a {\"self_paid\":5}");
+    gives(plain, HEAD "\"paid\":\"5\\u00000\"}", "data",
+          "a column paid: bytes that do not fit the file's encoding");
+    gives(plain, HEAD "\"x\":\"\\u0000\",\"paid\":\"\\\\u0000\\ud83d\\ude00\"}", "data",
+          "a column paid: an amount is expected, not \"\\u0000\U0001f600\"");
 }
 
 static void test_paths(void)
@@ -224,6 +241,7 @@ int main(void)
     schema = sw_schema_load("rules/system/schema.yaml", &diag);
     test_same_as_table();
     test_values();
+    test_broken_characters();
     test_paths();
     test_each();
     test_choice();

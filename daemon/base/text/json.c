@@ -361,6 +361,32 @@ enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, stru
     return parse(&b, out, err);
 }
 
+struct sw_str sw_json_repair(struct sw_arena *arena, struct sw_str text)
+{
+    enum { ESCAPE = 6 };
+    struct sw_buf out = {0};
+    size_t at;
+
+    if (check_escapes(text, false, &at) == NULL)
+        return text;
+    do {
+        size_t zeros = 0;
+
+        sw_buf_put(&out, text.p, at);
+        text = sw_str_sub(text, at, text.n);
+        while (sw_str_drop_front(&text, "\\u0000"))
+            zeros++;
+        if (zeros == 0) {
+            text = sw_str_sub(text, ESCAPE, text.n);
+            sw_buf_cstr(&out, "\\ufffd");
+        }
+        for (; zeros > 0 && !sw_str_starts(text, SW_STR("\"")); zeros--)
+            sw_buf_cstr(&out, "\\ufffd");
+    } while (check_escapes(text, false, &at) != NULL);
+    sw_buf_str(&out, text);
+    return sw_buf_move(&out, arena);
+}
+
 struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key)
 {
     struct sw_json *m = object == NULL || object->kind != SW_JOBJECT ? NULL : object->first;

@@ -32,6 +32,10 @@ enum sw_code sw_json_parse(struct sw_arena *arena, struct sw_str text, struct sw
 /* Parses like sw_json_parse() but allows U+0000 in strings. Intended for test data. */
 enum sw_code sw_json_parse_data(struct sw_arena *arena, struct sw_str text, struct sw_json **out,
                                 struct sw_err *err) SW_MUST_USE;
+/* Returns a JSON text without the escapes that are no text, for which sw_json_parse() refuses it.
+ * U+0000 at the end of a string is padding, and is removed. Elsewhere it becomes U+FFFD, as does
+ * half a surrogate pair. The result is `text` itself or is in `arena`. */
+struct sw_str sw_json_repair(struct sw_arena *arena, struct sw_str text);
 /* Returns the member `key` of an object, by linear search. Returns NULL if the member is absent, or
  * if `object` is NULL or not an object. The accessors below accept the same arguments. */
 struct sw_json *sw_json_get_str(const struct sw_json *object, struct sw_str key);

@@ -61,7 +61,7 @@ const struct sw_json *sw_feed_messages_parse(struct sw_arena *arena, struct sw_s
 {
     struct sw_json *json;
 
-    text = take_topic(sw_str_trim(text), topic);
+    text = sw_json_repair(arena, take_topic(sw_str_trim(text), topic));
     if (sw_json_parse(arena, text, &json, NULL) != SW_OK)
         return sw_str_has(text, "\n") ? parse_lines(arena, text) : NULL;
     return json->kind == SW_JARRAY ? json->first : json;

@@ -76,7 +76,8 @@ static inline void sw_feed_rows_append(struct sw_feed_rows *rows, const struct s
 
 /* Splits a text into the JSON values of its messages, and returns the first; `next` links the
  * others. The text is one value, an array of them or several on new lines, and may follow a topic
- * and a space. That topic is stored in *topic. Returns NULL if the text is none of these. */
+ * and a space. That topic is stored in *topic. Returns NULL if the text is none of these.
+ * A broken character spoils only its own value; see sw_json_repair(). */
 const struct sw_json *sw_feed_messages_parse(struct sw_arena *arena, struct sw_str text,
                                              struct sw_str *topic);
 /* Returns about how many bytes a message has as plain JSON. For a row, set `is_row`: the objects in
