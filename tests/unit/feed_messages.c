@@ -234,6 +234,87 @@ static void test_counters(void)
            "7");
 }
 
+/* ---- captured changes --------------------------------------------------------------------- */
+
+#define CAPTURE(envelope, more) BILL "messages: {envelope: " envelope ", table: t" more "}, "
+#define OURS                    ", where: {header: county, is: '1'}"
+#define MAXWELL(type, row)      "{\"table\":\"t\",\"type\":\"" type "\",\"data\":" row "}\n"
+#define DEBEZIUM(op, before, after)                                                                \
+    "{\"op\":\"" op "\",\"source\":{\"table\":\"t\",\"ts_ms\":1772719200000},\"before\":" before   \
+    ",\"after\":" after "}\n"
+#define LEFT_OUT "\"__debezium_unavailable_value\""
+#define DELETED  "a \"feed.row.changed\""
+#define COUNTED  "a \"medical.bill\""
+#define LACKS(columns)                                                                             \
+    "a this change leaves out " columns ", so the row's earlier version still counts; have whole " \
+    "rows logged (MySQL: binlog_row_image=FULL, PostgreSQL: REPLICA IDENTITY FULL, Oracle: "       \
+    "supplemental logging of all columns)"
+
+static void test_partial_selection(void)
+{
+    const char *ours = CAPTURE("maxwell", OURS) "cancelled: [{header: valid, is: '0'}], " PAID;
+    const char *skips = CAPTURE("debezium", OURS) "skip: [{header: note, is: (空白)}], " PAID;
+
+    gives(ours, MAXWELL("update", "{\"no\":1,\"paid\":9}"), "type", LACKS("id, at, county"));
+    gives(ours, MAXWELL("update", HEAD "\"paid\":9}"), "type", LACKS("county"));
+    gives(ours, MAXWELL("update", "{\"no\":1,\"county\":2}"), "type", DELETED);
+    gives(ours, MAXWELL("update", "{\"no\":1,\"valid\":0}"), "type", DELETED);
+    gives(ours, MAXWELL("update", HEAD "\"paid\":9,\"county\":null}"), "type", DELETED);
+    gives(ours, MAXWELL("update", HEAD "\"paid\":9,\"county\":1}"), "type", COUNTED);
+    gives(ours,
+          MAXWELL("insert", HEAD "\"paid\":1,\"county\":1,\"valid\":0}")
+              MAXWELL("update", HEAD "\"paid\":9,\"county\":1}"),
+          "type", LACKS("valid"));
+
+    gives(skips,
+          DEBEZIUM("u", HEAD "\"paid\":1,\"county\":null}", HEAD "\"paid\":9,\"county\":null}"),
+          "type", LACKS("county"));
+    gives(skips,
+          DEBEZIUM("u", "{\"no\":1,\"id\":\"\",\"at\":0,\"paid\":1,\"county\":0,\"note\":null}",
+                   "{\"no\":1,\"id\":\"\",\"at\":0,\"paid\":9,\"county\":0,\"note\":null}"),
+          "type", LACKS("id, at, county, note"));
+    gives(skips, DEBEZIUM("u", HEAD "\"paid\":1,\"county\":0}", HEAD "\"paid\":9,\"county\":0}"),
+          "type", DELETED);
+    gives(skips, DEBEZIUM("u", HEAD "\"paid\":1,\"county\":1}", HEAD "\"paid\":1,\"county\":null}"),
+          "type", DELETED);
+    gives(skips, DEBEZIUM("u", "null", HEAD "\"paid\":9,\"county\":1,\"note\":" LEFT_OUT "}"),
+          "type", LACKS("note"));
+    gives(skips,
+          DEBEZIUM("u", "{\"no\":1,\"note\":null}",
+                   HEAD "\"paid\":9,\"county\":1,\"note\":" LEFT_OUT "}"),
+          "type", LACKS("note"));
+    gives(skips,
+          DEBEZIUM("u", "{\"no\":1,\"note\":\"long\"}",
+                   HEAD "\"paid\":9,\"county\":1,\"note\":" LEFT_OUT "}"),
+          "type", COUNTED);
+    gives(skips, DEBEZIUM("c", "null", HEAD "\"paid\":9,\"county\":" LEFT_OUT "}"), "type",
+          LACKS("county"));
+    gives(skips, DEBEZIUM("u", "null", HEAD "\"paid\":9,\"county\":1,\"x\":" LEFT_OUT "}"), "type",
+          COUNTED);
+}
+
+static void test_partial_amounts(void)
+{
+    const char *sums = CAPTURE(
+        "maxwell", "") "fields: {self_paid: [{header: paid}, {header: cash, add: [card]}]}}";
+    const char *sum = CAPTURE("maxwell", "") "fields: {self_paid: {header: cash, add: [card]}}}";
+    const char *zero = CAPTURE("maxwell", "") "fields: {self_paid: {header: paid, empty: 0}}}";
+
+    gives(sum, MAXWELL("update", HEAD "\"cash\":9}"), "data", LACKS("card"));
+    gives(sums, MAXWELL("update", HEAD "\"cash\":9,\"card\":null}"), "data", "a {\"self_paid\":9}");
+    gives(sum, MAXWELL("insert", HEAD "\"cash\":1}") MAXWELL("update", HEAD "\"cash\":9}"), "data",
+          "a {\"self_paid\":9}");
+    gives(sums,
+          MAXWELL("insert", HEAD "\"paid\":20,\"cash\":1,\"card\":1}")
+              MAXWELL("update", HEAD "\"cash\":9,\"card\":1}"),
+          "data", LACKS("paid"));
+    gives(sums,
+          MAXWELL("insert", HEAD "\"paid\":20,\"cash\":1,\"card\":1}")
+              MAXWELL("update", HEAD "\"paid\":30,\"cash\":9}"),
+          "data", "a {\"self_paid\":30}");
+    gives(zero, MAXWELL("update", HEAD "\"x\":9}"), "data", LACKS("paid"));
+}
+
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -246,6 +327,8 @@ int main(void)
     test_each();
     test_choice();
     test_counters();
+    test_partial_selection();
+    test_partial_amounts();
     sw_schema_free(schema);
     sw_diag_free(&diag);
     sw_arena_free(&arena);

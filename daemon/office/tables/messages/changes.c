@@ -88,7 +88,8 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
     const char *former =
         c->before == NULL ? NULL : message_sheet_key(sheet, &before, v->of->now, v->arena);
     struct sw_feed_rows rows = {0};
-    struct message_fit fit;
+    struct message_fit fit = {0};
+    enum message_reading reading;
     const char *key;
 
     if (c->after == NULL) {
@@ -98,8 +99,14 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
             add_deletion(v, c, before, former);
         return;
     }
-    fit = message_sheet_convert(sheet, (struct message_rows){.at = &after, .n = 1}, v->of->now,
-                                v->arena, &rows);
+    reading = message_check_change(v->of, c, &after, v->arena, v->out);
+    if (reading == MESSAGE_REFUSED)
+        return;
+    if (reading == MESSAGE_READABLE)
+        fit = message_sheet_convert(sheet, (struct message_rows){.at = &after, .n = 1}, v->of->now,
+                                    v->arena, &rows);
+    if (fit.selected > 0)
+        message_learn_columns(v->of, c);
     key = message_sheet_key(sheet, fit.selected > 0 ? NULL : &after, v->of->now, v->arena);
     if (former != NULL && key != NULL && strcmp(former, key) == 0)
         former = NULL;

@@ -16,6 +16,7 @@ enum progress { OTHER_FEED, OTHER_FORMAT, OTHER_TOPIC, UNSELECTED, LACKING, PASS
 struct candidate {
     const struct sw_layout *layout;
     struct message_sheet *sheet;
+    struct message_columns *columns;
     struct {
         bool has_taken, has_sequence;
     } ever; /* of all messages so far */
@@ -45,7 +46,10 @@ struct sw_feed_reader *sw_feed_reader_new(const struct sw_layouts *layouts)
         const struct sw_layout *l = layouts->layout[i];
 
         if (l->messages.is_given)
-            *SW_ADD(r->all) = (struct candidate){.layout = l, .sheet = message_sheet_new(l)};
+            *SW_ADD(r->all) =
+                (struct candidate){.layout = l,
+                                   .sheet = message_sheet_new(l),
+                                   .columns = sw_calloc(1, sizeof(struct message_columns))};
     }
     return r;
 }
@@ -54,8 +58,10 @@ void sw_feed_reader_free(struct sw_feed_reader *r)
 {
     if (r == NULL)
         return;
-    for (size_t i = 0; i < r->all.n; i++)
+    for (size_t i = 0; i < r->all.n; i++) {
         message_sheet_free(r->all.at[i].sheet);
+        free(r->all.at[i].columns);
+    }
     free(r->all.at);
     free(r);
 }
@@ -101,9 +107,10 @@ static enum progress try_changes(struct sw_feed_reader *r, struct candidate *c,
         return OTHER_FORMAT;
     c->is_heartbeat = u->message.is_heartbeat;
     if (match_topic(c, m->topic))
-        message_changes_convert(
-            &(struct message_capture){c->layout, c->sheet, shares_table(r, c->layout), m->now},
-            &u->message, arena, &c->rows);
+        message_changes_convert(&(struct message_capture){c->layout, c->sheet,
+                                                          shares_table(r, c->layout), m->now,
+                                                          c->columns},
+                                &u->message, arena, &c->rows);
     return c->rows.first != NULL ? TAKEN : PASSED_OVER;
 }
 
@@ -375,7 +382,8 @@ void sw_feed_reader_read(struct sw_feed_reader *r, const struct sw_feed_message 
     *out = (struct sw_feed_rows){0};
     memset(r->as, 0, sizeof(r->as));
     for (struct candidate *c = r->all.at; c < end; c++) {
-        *c = (struct candidate){.layout = c->layout, .sheet = c->sheet, .ever = c->ever};
+        *c = (struct candidate){
+            .layout = c->layout, .sheet = c->sheet, .columns = c->columns, .ever = c->ever};
         c->progress = try_layout(r, c, m, arena);
         best = c->progress > best ? c->progress : best;
         c->ever.has_taken |= c->progress == TAKEN;

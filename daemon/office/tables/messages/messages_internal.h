@@ -32,6 +32,7 @@ bool message_each(const struct message_row *whole, struct sw_str path, struct sw
 
 /* A layout that is bound to its paths, with the state for converting rows. */
 struct message_sheet;
+struct table_sheet;
 
 /* How well the rows of a message suit a layout. */
 struct message_fit {
@@ -65,11 +66,30 @@ struct sw_str message_sheet_key_text(const struct message_sheet *s, const struct
  * `row` is NULL, it is the row that was converted last. */
 const char *message_sheet_key(struct message_sheet *s, struct message_row *row, sw_time now,
                               struct sw_arena *arena);
+/* Returns the value that a row has for a column of the layout, or NULL. */
+const struct sw_json *message_sheet_value(const struct message_sheet *s, const struct sw_json *row,
+                                          size_t column);
+/* Makes a row the only and current one, whether or not it meets `where:`. */
+void message_sheet_take(struct message_sheet *s, struct message_row *row, sw_time now);
+/* Returns the table whose row is the current one. */
+struct table_sheet *message_sheet_table(struct message_sheet *s);
+/* Checks whether the current row has the path of a column, which may be SIZE_MAX. */
+bool message_sheet_has(const struct message_sheet *s, size_t column);
+/* Adds the current row to *out as refused, for the reasons that table_refuse() was given. */
+void message_sheet_refuse(struct message_sheet *s, struct sw_arena *arena,
+                          struct sw_feed_rows *out);
 /* Adds to *out what table_convert_deleted() makes of a row. */
 void message_sheet_delete(struct message_sheet *s, struct message_row *row, sw_time now,
                           struct sw_arena *arena, struct sw_feed_rows *out);
 
 /* ---- changes.c ---------------------------------------------------------------------------- */
+
+/* What the inserts and snapshots so far have shown of a captured table. A layout may name columns
+ * that the table lacks. Begin with zeros. */
+struct message_columns {
+    /* for each column of the layout, whether any whole row has had it, and whether any has not */
+    bool was_present[SW_LAYOUT_COLUMNS], was_absent[SW_LAYOUT_COLUMNS];
+};
 
 /* A layout with `envelope:`, while it reads one message. */
 struct message_capture {
@@ -79,6 +99,7 @@ struct message_capture {
      * leaves out. */
     bool shares_table;
     sw_time now;
+    struct message_columns *columns;
 };
 
 /* Converts the changes of the layout's table, one by one, and adds the results to *out. */
@@ -90,5 +111,21 @@ void message_cancellation(const struct sw_layout *l, const char *key, sw_time st
                           struct sw_arena *arena, struct sw_feed_rows *out);
 /* Adds a heartbeat of the layout's feed to *out. */
 void message_heartbeat(const struct sw_layout *l, struct sw_arena *arena, struct sw_feed_rows *out);
+
+/* ---- partial.c ---------------------------------------------------------------------------- */
+
+/* What the columns that a change has say about its row. */
+enum message_reading {
+    MESSAGE_READABLE, /* the row can be converted like any other */
+    MESSAGE_ENDED,    /* it cannot, but it is certainly skipped or cancelled */
+    MESSAGE_REFUSED
+};
+
+/* Checks an insert or update for what it leaves out. Adds a refused one to *out. */
+enum message_reading message_check_change(const struct message_capture *of,
+                                          const struct cdc_change *c, struct message_row *after,
+                                          struct sw_arena *arena, struct sw_feed_rows *out);
+/* Learns the table's columns from a change whose row has just been converted. */
+void message_learn_columns(const struct message_capture *of, const struct cdc_change *c);
 
 #endif

@@ -486,8 +486,33 @@ struct message_fit message_sheet_convert(struct message_sheet *s, struct message
 
 /* ---- captured changes --------------------------------------------------------------------- */
 
-/* Makes a row the only and current one, whether or not it meets `where:`. */
-static void take_only(struct message_sheet *s, struct message_row *row, sw_time now)
+const struct sw_json *message_sheet_value(const struct message_sheet *s, const struct sw_json *row,
+                                          size_t column)
+{
+    const struct message_row whole = {.json = row};
+
+    return row == NULL || column == SIZE_MAX
+               ? NULL
+               : find_in(&whole, &whole, &s->table.layout->column[column]);
+}
+
+struct table_sheet *message_sheet_table(struct message_sheet *s)
+{
+    return &s->table;
+}
+
+bool message_sheet_has(const struct message_sheet *s, size_t column)
+{
+    return column != SIZE_MAX && has_path(&s->table, column);
+}
+
+void message_sheet_refuse(struct message_sheet *s, struct sw_arena *arena, struct sw_feed_rows *out)
+{
+    s->table.row.line = 1;
+    refuse(s, &(struct message_fit){0}, arena, out);
+}
+
+void message_sheet_take(struct message_sheet *s, struct message_row *row, sw_time now)
 {
     begin(s, (struct message_rows){.at = row, .n = 1}, now);
     sw_buf_clear(&s->file.why);
@@ -500,14 +525,14 @@ const char *message_sheet_key(struct message_sheet *s, struct message_row *row, 
     char *key = sw_arena_alloc(arena, TABLE_ID_SIZE);
 
     if (row != NULL)
-        take_only(s, row, now);
+        message_sheet_take(s, row, now);
     return table_row_key(&s->table, key) ? key : NULL;
 }
 
 void message_sheet_delete(struct message_sheet *s, struct message_row *row, sw_time now,
                           struct sw_arena *arena, struct sw_feed_rows *out)
 {
-    take_only(s, row, now);
+    message_sheet_take(s, row, now);
     table_convert_deleted(&s->table);
     take_events(s, arena, out);
 }

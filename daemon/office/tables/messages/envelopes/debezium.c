@@ -11,7 +11,8 @@
 #define DAY         (86400 * SW_SECOND)
 #define MILLISECOND (SW_SECOND / 1000)
 /* What stands for a long value that an update has not changed, and PostgreSQL has not logged. */
-#define UNAVAILABLE "__debezium_unavailable_value"
+#define UNAVAILABLE        "__debezium_unavailable_value"
+#define UNAVAILABLE_BASE64 "X19kZWJleml1bV91bmF2YWlsYWJsZV92YWx1ZQ=="
 
 /* ---- dates -------------------------------------------------------------------------------- */
 
@@ -156,6 +157,53 @@ static struct sw_str decoded(const struct sw_json *value, const struct sw_json *
     return SW_STR("");
 }
 
+bool cdc_may_be_placeholder(const struct sw_json *value)
+{
+    struct sw_str rest = value == NULL ? SW_STR("") : value->text;
+
+    if (value == NULL || (value->kind != SW_JSTRING && value->kind != SW_JNUMBER))
+        return value == NULL || value->kind == SW_JNULL || value->kind == SW_JFALSE;
+    if (sw_str_is(rest, "AA==")) /* a decimal without its schema */
+        return true;
+    for (const char *zeros = sw_str_drop_front(&rest, "1970-01-01") ? "0.:+TZ" : "0.";
+         rest.n > 0 && strchr(zeros, rest.p[0]) != NULL;)
+        rest = sw_str_sub(rest, 1, rest.n);
+    return rest.n == 0;
+}
+
+static bool is_unavailable(const struct sw_json *value)
+{
+    if (value->kind == SW_JARRAY && value->count == 1)
+        value = value->first;
+    return value->kind == SW_JSTRING &&
+           (sw_str_is(value->text, UNAVAILABLE) || sw_str_is(value->text, UNAVAILABLE_BASE64));
+}
+
+/* Gives `after` the old values of the columns that are unavailable in the row `sent`. Returns an
+ * object with those that `before` lacks too, or NULL. */
+static const struct sw_json *fill_unavailable(struct unwrapping *u, struct image *after,
+                                              const struct sw_json *sent,
+                                              const struct sw_json *before)
+{
+    struct image left_out = {0};
+
+    for (const struct sw_json *m = sent->first; m != NULL; m = m->next) {
+        const struct sw_json *old;
+
+        if (!is_unavailable(m))
+            continue;
+        old = sw_json_get_str(before, m->key);
+        if (!cdc_may_be_placeholder(old)) {
+            cdc_image_add(u, after, m->key, old);
+            continue;
+        }
+        if (left_out.row == NULL)
+            left_out = cdc_image(u);
+        cdc_image_add(u, &left_out, m->key, m);
+    }
+    return left_out.row;
+}
+
 /* Returns the row `name` of a change, decoded. Its `row` is NULL if the change has none. */
 static struct image read_row(struct unwrapping *u, const struct sw_json *payload,
                              const struct sw_json *schema, const char *name)
@@ -176,7 +224,7 @@ static struct image read_row(struct unwrapping *u, const struct sw_json *payload
         if (!sw_str_eq(sw_json_text(field, "field"), m->key))
             field = sw_json_find(fields, "field", m->key);
         plain.text = decoded(m, field, u->arena);
-        if (m->kind != SW_JSTRING || !sw_str_is(m->text, UNAVAILABLE))
+        if (!is_unavailable(m))
             cdc_image_add(u, &image, m->key, plain.text.n > 0 ? &plain : m);
         field = field == NULL ? NULL : field->next;
     }
@@ -215,18 +263,23 @@ static bool add_change(struct unwrapping *u, const struct sw_json *payload,
     const struct sw_json *source = sw_json_get(payload, "source");
     const struct sw_json *before = read_row(u, payload, schema, "before").row;
     struct image after = op == 'd' ? (struct image){0} : read_row(u, payload, schema, "after");
+    const struct sw_json *left_out = NULL;
     struct cdc_change *c;
 
     if (op != 'd' && after.row == NULL)
         return false;
-    if (after.row != NULL && before != NULL && after.row->count < before->count)
+    if (after.row != NULL)
+        left_out = fill_unavailable(u, &after, sw_json_get(payload, "after"), before);
+    if (after.row != NULL && left_out == NULL && before != NULL && after.row->count < before->count)
         cdc_image_fill(u, &after, before);
     c = cdc_add_change(u, (struct cdc_change){.database = sw_json_text(source, "db"),
                                               .schema = sw_json_text(source, "schema"),
                                               .table = sw_json_text(source, "table"),
                                               .before = before,
                                               .after = after.row,
+                                              .left_out = left_out,
                                               .is_update = op == 'u',
+                                              .has_placeholders = true,
                                               .at = position_of(source, op)});
     c->at.label = c->at.log != 0 ? 0 : cdc_label(payload, "ts_ms", "ts_ns", 0);
     if (before != NULL || op == 'c')

@@ -17,8 +17,12 @@ struct cdc_change {
     /* Objects with a member for each column. `after` is NULL in a delete. `before` is NULL if the
      * message lacks it, and may have only the key. */
     const struct sw_json *before, *after;
+    /* An object with the columns that the message declares to be missing from `after`, or NULL. */
+    const struct sw_json *left_out;
     struct sw_position at;
     bool is_update;
+    /* A column that the database has not logged is not missing, but has a placeholder. */
+    bool has_placeholders;
 };
 
 struct cdc_message {
@@ -39,6 +43,9 @@ bool cdc_is_of_table(const struct cdc_change *c, struct sw_str pattern, struct s
 /* Returns the date that Debezium means by a number in an untyped message: days, milliseconds,
  * microseconds or nanoseconds, depending on their size. Returns any other text as it is. */
 struct sw_str cdc_untyped_date(struct sw_str number, struct sw_arena *arena);
+/* Checks whether Debezium may have written a value, which may be NULL, for one that it lacks: null
+ * or, in a column that is NOT NULL, the zero of its type. */
+bool cdc_may_be_placeholder(const struct sw_json *value);
 /* Checks whether a string in an untyped message is base64 and no number. */
 bool cdc_is_encoded_decimal(struct sw_str text);
 
