@@ -68,6 +68,7 @@ static struct sw_str typed(const char *schema, const char *value)
 }
 
 #define TIME(name)     "'name':'io.debezium.time." name "'"
+#define CLOCK          "'year':2026,'month':12,'day':1,'hour':22,'minute':10,'second':5"
 #define CONNECT(name)  "'name':'org.apache.kafka.connect.data." name "'"
 #define DECIMAL(scale) CONNECT("Decimal") ",'parameters':{'scale':'" scale "'}"
 
@@ -85,6 +86,14 @@ static void test_debezium_values(void)
     is_str(typed(TIME("ZonedTimestamp"), "'2026-12-01T14:10:11Z'"), "2026-12-01T14:10:11Z");
     is_str(typed(TIME("Date"), "9223372036854775807"), "9223372036854775807");
     is_str(typed("'type':'int64'", "20788"), "20788");
+    is_str(typed(TIME("StructuredDate"), "{'year':2026,'month':3,'day':1,'specialValue':null}"),
+           "2026-03-01");
+    is_str(typed(TIME("StructuredTimestamp"), "{" CLOCK ",'nanos':5}"), "2026-12-01T22:10:05");
+    is_str(typed(TIME("StructuredZonedTimestamp"), "{" CLOCK ",'offsetSeconds':0,'zoneId':null}"),
+           "2026-12-01T22:10:05+00:00");
+    is_str(typed("'type':'struct'", "{" CLOCK ",'offsetSeconds':-12600}"),
+           "2026-12-01T22:10:05-03:30");
+    is_str(typed(TIME("StructuredDate"), "{'year':null,'specialValue':'POSITIVE_INFINITY'}"), "");
 
     is_str(typed(DECIMAL("2"), "'EtaH'"), "12345.67");
     is_str(typed(DECIMAL("2"), "'7Sl5'"), "-12345.67");
@@ -206,6 +215,9 @@ static void test_positions(void)
         "7000 2a000000ff 8");
     is_str(position(CDC_DEBEZIUM, "{'op':'r','after':{},'source':{'lsn':255}}"), "0 ff 0");
     is_str(position(CDC_DEBEZIUM, "{'op':'d','source':{'scn':'255'}}"), "0 ff 1");
+    is_str(position(CDC_DEBEZIUM, "{'op':'c','after':{},'source':{'scn':'255','txSeq':1}}"),
+           "0 ff 4");
+    is_str(position(CDC_DEBEZIUM, "{'op':'d','source':{'scn':'255','txSeq':2}}"), "0 ff 5");
     is_str(position(CDC_DEBEZIUM, "{'op':'d','source':{'change_lsn':'0000002a:00000f58:0003'}}"),
            "0 2a00000f58 7");
     is_str(position(CDC_CANAL, "{'type':'INSERT','es':7000,'data':[{}]}"), "7000000 0 0");

@@ -315,6 +315,39 @@ static void test_partial_amounts(void)
     gives(zero, MAXWELL("update", HEAD "\"x\":9}"), "data", LACKS("paid"));
 }
 
+static void test_placeholder_keys(void)
+{
+    static const char refusal[] = "a this delete lacks a column of the layout's key; in "
+                                  "PostgreSQL, give the table REPLICA IDENTITY FULL";
+    const char *plain = CAPTURE("debezium", "") PAID;
+    const char *lines = "{feed: his, event: medical.bill, subject: {idno: id}, time: at, "
+                        "key: [no, line], messages: {envelope: debezium, table: t}, " PAID;
+
+    gives(plain, DEBEZIUM("d", "{\"pk\":7,\"no\":0,\"id\":\"\",\"paid\":0}", "null"), "type",
+          refusal);
+    gives(plain, DEBEZIUM("d", "{\"id\":" IDNO ",\"no\":\"0.00\",\"at\":0}", "null"), "type",
+          refusal);
+    gives(plain, DEBEZIUM("d", "{\"id\":" IDNO ",\"no\":0,\"paid\":5}", "null"), "type", DELETED);
+    gives(lines, DEBEZIUM("d", "{\"pk\":7,\"no\":7,\"line\":0}", "null"), "type", refusal);
+    gives(lines, DEBEZIUM("d", "{\"no\":7,\"line\":0,\"id\":null}", "null"), "type", DELETED);
+    gives(plain, DEBEZIUM("u", "{\"pk\":7,\"no\":0}", HEAD "\"paid\":5}"), "type", COUNTED);
+    gives(CAPTURE("maxwell", "") PAID, MAXWELL("delete", "{\"no\":0}"), "type", DELETED);
+}
+
+#define AT(time) DEBEZIUM("c", "null", "{\"id\":" IDNO ",\"no\":1,\"paid\":1,\"at\":\"" time "\"}")
+
+static void test_times_without_schema(void)
+{
+    const char *plain = CAPTURE("debezium", "") PAID;
+    const char *iso = CAPTURE("debezium", ", isostring: true") PAID;
+
+    gives(plain, AT("2026-03-04T14:00:00Z"), "time", "a \"2026-03-04T22:00:00+08:00\"");
+    gives(iso, AT("2026-03-04T22:00:00.25Z"), "time", "a \"2026-03-04T22:00:00+08:00\"");
+    /* The change was made at 22:00 in the county, so this cannot be UTC. */
+    gives(plain, AT("2026-03-05T21:59:58Z"), "time", "a \"2026-03-05T21:59:58+08:00\"");
+    gives(plain, AT("2026-03-04Z"), "time", "a \"2026-03-04T00:00:00+08:00\"");
+}
+
 int main(void)
 {
     struct sw_diag diag = {0};
@@ -329,6 +362,8 @@ int main(void)
     test_counters();
     test_partial_selection();
     test_partial_amounts();
+    test_placeholder_keys();
+    test_times_without_schema();
     sw_schema_free(schema);
     sw_diag_free(&diag);
     sw_arena_free(&arena);

@@ -238,6 +238,7 @@ static struct sw_layout_path path_of(struct layout_loader *r, const struct sw_ya
 static void read_messages(struct layout_loader *r, const struct sw_yaml *map)
 {
     const struct sw_yaml *envelope = sw_yaml_get(map, "envelope");
+    const struct sw_yaml *isostring = sw_yaml_get(map, "isostring");
     struct sw_layout_messages *m = &r->l->messages;
 
     m->topic = texts_of(r, sw_yaml_get(map, "topic"), false, &m->n_topics);
@@ -246,6 +247,7 @@ static void read_messages(struct layout_loader *r, const struct sw_yaml *map)
     m->sequence = path_of(r, sw_yaml_get(map, "sequence"));
     m->numbered_by = path_of(r, sw_yaml_get(map, "numbered_by"));
     m->table = texts_of(r, sw_yaml_get(map, "table"), true, &m->n_tables);
+    m->is_isostring = isostring != NULL && sw_str_is(isostring->text, "true");
     while (envelope != NULL && !sw_str_is(envelope->text, cdc_format_names[m->envelope]))
         m->envelope++;
     if (map != NULL &&

@@ -155,6 +155,7 @@ struct sw_layout_messages {
     enum cdc_format envelope;
     struct sw_str *table;
     size_t n_tables;
+    bool is_isostring; /* in a message of Debezium without a schema, a time with a Z is local */
 };
 
 struct sw_layout {

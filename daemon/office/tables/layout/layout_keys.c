@@ -76,6 +76,7 @@ static const struct sw_key messages[] = {
     {"envelope", N_("the format of change data capture; the titles are then a table's columns"),
      SW_WORD(cdc_format_names + 1)},
     {"table", N_("the name of that table, or a list of them, in which * is any text"), HEADERS},
+    {"isostring", N_("true: Debezium sends no schema, and writes local times with a Z"), SW_BOOL},
 };
 static const struct sw_keys messages_map = {SW_TABLE("feed_messages", messages)};
 

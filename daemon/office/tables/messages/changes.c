@@ -84,9 +84,10 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
 {
     struct message_sheet *sheet = v->of->sheet;
     struct message_row before = {.json = c->before, .is_untyped = is_untyped};
-    struct message_row after = {.json = c->after, .is_untyped = is_untyped};
-    const char *former =
-        c->before == NULL ? NULL : message_sheet_key(sheet, &before, v->of->now, v->arena);
+    struct message_row after = {.json = c->after, .is_untyped = is_untyped, .changed = c->at.time};
+    const char *former = message_has_former_key(v->of, c)
+                             ? message_sheet_key(sheet, &before, v->of->now, v->arena)
+                             : NULL;
     struct sw_feed_rows rows = {0};
     struct message_fit fit = {0};
     enum message_reading reading;

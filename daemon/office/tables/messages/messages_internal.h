@@ -12,6 +12,7 @@ struct message_row {
     const struct sw_json *array;     /* of which it is an element, or NULL */
     const struct message_row *outer; /* the row in which it lies, or NULL */
     bool is_untyped;                 /* see struct cdc_message */
+    sw_time changed;                 /* when a captured row was written, or 0 */
 };
 
 struct message_rows {
@@ -125,6 +126,8 @@ enum message_reading {
 enum message_reading message_check_change(const struct message_capture *of,
                                           const struct cdc_change *c, struct message_row *after,
                                           struct sw_arena *arena, struct sw_feed_rows *out);
+/* Checks whether a change has an old row, and no placeholder in its key. */
+bool message_has_former_key(const struct message_capture *of, const struct cdc_change *c);
 /* Learns the table's columns from a change whose row has just been converted. */
 void message_learn_columns(const struct message_capture *of, const struct cdc_change *c);
 

@@ -183,3 +183,38 @@ enum message_reading message_check_change(const struct message_capture *of,
     message_sheet_refuse(of->sheet, arena, out);
     return MESSAGE_REFUSED;
 }
+
+/* ---- old rows ----------------------------------------------------------------------------- */
+
+static bool is_filled(const struct message_capture *of, const struct sw_json *row, size_t column)
+{
+    return !cdc_may_be_placeholder(message_sheet_value(of->sheet, row, column));
+}
+
+/* Checks whether an old row has more than a primary key: its subject, and its time or a field. */
+static bool is_whole(const struct message_capture *of, const struct sw_json *row)
+{
+    const struct sw_layout *l = of->layout;
+    bool has_more = is_filled(of, row, l->time_column);
+
+    for (size_t i = 0; i < l->n_columns; i++)
+        has_more |= l->column[i].field != NULL && is_filled(of, row, i);
+    return has_more && is_filled(of, row, l->subject_column);
+}
+
+bool message_has_former_key(const struct message_capture *of, const struct cdc_change *c)
+{
+    const struct sw_layout *l = of->layout;
+    size_t in_key = 0, in_row = 0;
+
+    if (c->before == NULL || !c->has_placeholders)
+        return c->before != NULL;
+    for (size_t i = 0; i < l->n_keys; i++)
+        in_key += is_filled(of, c->before, l->key_column[i]);
+    if (in_key == l->n_keys || is_whole(of, c->before))
+        return true;
+    /* A 0 is a real part of the key if the primary key has no other columns. */
+    for (const struct sw_json *m = c->before->first; m != NULL; m = m->next)
+        in_row += !cdc_may_be_placeholder(m);
+    return in_key > 0 && in_row == in_key;
+}

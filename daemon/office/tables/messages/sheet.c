@@ -157,6 +157,21 @@ static bool is_date(const struct sw_layout *l, size_t column)
            column == l->who_column[SW_WHO_BIRTH] || (f != NULL && f->type == SW_FDATE);
 }
 
+/* Returns the latest instant that a time with a Z can mean in a column of an untyped row, if it is
+ * UTC. A record is not written before it happens. A key must be read alike in all its changes. */
+static sw_time latest_utc(const struct sw_layout *l, const struct message_row *row, size_t column)
+{
+    bool is_key = l->n_keys == 0;
+
+    if (l->messages.is_isostring)
+        return INT64_MIN;
+    for (size_t i = 0; i < l->n_keys; i++)
+        is_key |= have_same_paths(&l->column[l->key_column[i]], &l->column[column]);
+    return column == l->time_column && !is_key && row->changed != 0
+               ? row->changed + 3600 * SW_SECOND
+               : INT64_MAX;
+}
+
 /* Fills the cell of a layout column. The sheet lacks the column if the row lacks its path. */
 static void read_cell(struct message_sheet *s, const struct message_row *row, size_t column)
 {
@@ -166,9 +181,12 @@ static void read_cell(struct message_sheet *s, const struct message_row *row, si
     s->was_found[position] |= value != NULL;
     s->table.cell[column] = value == NULL ? SIZE_MAX : position;
     s->cell[position] = value == NULL ? SW_STR("") : text_of(value, &s->table.row_arena);
-    if (row->is_untyped && value != NULL && value->kind == SW_JNUMBER &&
-        is_date(s->table.layout, column))
+    if (!row->is_untyped || value == NULL || !is_date(s->table.layout, column))
+        return;
+    if (value->kind == SW_JNUMBER)
         s->cell[position] = cdc_untyped_date(value->text, &s->table.row_arena);
+    else if (value->kind == SW_JSTRING)
+        s->cell[position] = cdc_untyped_time(value->text, latest_utc(s->table.layout, row, column));
 }
 
 static bool is_field(const struct sw_layout_column *c)

@@ -83,6 +83,15 @@ shouwang event import 医保结算.csv 2>>setup.log
 { debezium d 60 '{"setl_id":"P"}' null && debezium r 60 null "$(row Q 15 800)"; } | send >/dev/null
 is "$(costs 14 15)" "0 800" "changes apply to a file's rows, and recognise them under another key"
 
+oracle() { debezium "$1" 0 "$3" "$4" | sed "s/\"lsn\":0/\"scn\":\"65\",\"txSeq\":$2/"; }
+{ oracle c 1 null "$(row R 14 700)" && oracle d 2 "$(row R 14 700)" null; } | send >/dev/null
+is "$(costs 14)" 0 "Oracle's changes at one SCN count in their order"
+maxwell insert 14 "$(row S 14 600 '' '"code":"A7\u0000\u0000"')" | send >/dev/null
+like "$(maxwell update 15 '{"setl_id":"S","psn_pay":60000}' | send)" "binlog_row_image=FULL" "a partial update is listed"
+is "$(costs 14)" 600 "and the row, with its zero bytes, counts as before"
+maxwell update 16 '{"setl_id":"S","vali_flag":"0"}' | send >/dev/null
+is "$(costs 14)" 0 "until a partial update voids it"
+
 debezium d 70 '{"setl_id":"A"}' null | send >/dev/null
 is "$(costs 1) $(items case list --level orange | wc -l)" "0 2" "a delete ends no serious case"
 

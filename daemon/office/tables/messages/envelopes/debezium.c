@@ -7,6 +7,7 @@
  * local one. */
 #include "base/crypto/crypt.h"
 #include "office/tables/messages/envelopes/envelopes_internal.h"
+#include <stdlib.h>
 
 #define DAY         (86400 * SW_SECOND)
 #define MILLISECOND (SW_SECOND / 1000)
@@ -58,6 +59,41 @@ struct sw_str cdc_untyped_date(struct sw_str number, struct sw_arena *arena)
     case 19: return local_time(number, NANOSECONDS, arena);
     default: return number;
     }
+}
+
+/* Returns a date or time of the mode `structured` as text, or an empty text for any other object.
+ */
+static struct sw_str structured_time(const struct sw_json *value, struct sw_arena *arena)
+{
+    enum { YEAR, MONTH, DAY_OF_MONTH, HOUR, MINUTE, SECOND, OFFSET, PARTS };
+    static const char *const names[PARTS] = {"year",   "month",  "day",          "hour",
+                                             "minute", "second", "offsetSeconds"};
+    struct sw_buf text = {0};
+    int part[PARTS];
+    size_t n = 0;
+
+    for (int64_t number; n < PARTS && sw_str_int(sw_json_word(value, names[n]), &number) &&
+                         number > -86400 && number < 86400;
+         n++)
+        part[n] = (int)number;
+    if (n > DAY_OF_MONTH)
+        sw_buf_printf(&text, "%04d-%02d-%02d", part[YEAR], part[MONTH], part[DAY_OF_MONTH]);
+    if (n > SECOND)
+        sw_buf_printf(&text, "T%02d:%02d:%02d", part[HOUR], part[MINUTE], part[SECOND]);
+    if (n > OFFSET)
+        sw_buf_printf(&text, "%c%02d:%02d", part[OFFSET] < 0 ? '-' : '+', abs(part[OFFSET]) / 3600,
+                      abs(part[OFFSET]) / 60 % 60);
+    return sw_buf_move(&text, arena);
+}
+
+struct sw_str cdc_untyped_time(struct sw_str text, sw_time latest)
+{
+    struct sw_str local = text;
+    sw_time at;
+
+    if (!sw_str_drop_end(&local, "Z"))
+        return text;
+    return sw_rfc3339_parse(text, &at) && at <= latest ? text : local;
 }
 
 /* ---- decimals ----------------------------------------------------------------------------- */
@@ -144,6 +180,8 @@ static struct sw_str decoded(const struct sw_json *value, const struct sw_json *
     const struct sw_str type = sw_json_text(field, "name");
     struct sw_str text = value->text;
 
+    if (sw_json_get(value, "year") != NULL)
+        return structured_time(value, arena);
     if (value->kind == SW_JOBJECT) /* a VariableScaleDecimal describes itself */
         return decimal(sw_json_text(value, "value"), sw_json_word(value, "scale"), arena);
     if (value->kind == SW_JSTRING && sw_str_is(type, "org.apache.kafka.connect.data.Decimal"))
@@ -245,8 +283,10 @@ static struct sw_position position_of(const struct sw_json *source, char op)
 
     if (at.log == 0)
         at.log = cdc_count(source, "lsn");
-    if (at.log == 0)
+    if (at.log == 0) { /* many changes share an SCN, and `txSeq` counts those of a transaction */
         at.log = cdc_count(source, "scn");
+        row = (uint32_t)cdc_count(source, "txSeq");
+    }
     if (at.log == 0) {
         at.log = cdc_hex_place(&change_lsn, ':');
         row = cdc_take_hex(&change_lsn, ':');

@@ -43,6 +43,9 @@ bool cdc_is_of_table(const struct cdc_change *c, struct sw_str pattern, struct s
 /* Returns the date that Debezium means by a number in an untyped message: days, milliseconds,
  * microseconds or nanoseconds, depending on their size. Returns any other text as it is. */
 struct sw_str cdc_untyped_date(struct sw_str number, struct sw_arena *arena);
+/* Returns a date or time of an untyped message without its Z, unless it is a UTC time up to
+ * `latest`. The mode `isostring` writes a Z after local times too. */
+struct sw_str cdc_untyped_time(struct sw_str text, sw_time latest);
 /* Checks whether Debezium may have written a value, which may be NULL, for one that it lacks: null
  * or, in a column that is NOT NULL, the zero of its type. */
 bool cdc_may_be_placeholder(const struct sw_json *value);
