@@ -476,9 +476,10 @@ static void check_counts(const struct range *range)
         snprintf(name, sizeof(name), "%s%s", i < INVARIANTS ? "" : "review items of the kind ",
                  i < INVARIANTS ? invariant_names[i] : sw_review_kind_at(i - INVARIANTS)->name);
         note("%9" PRIu64 "  %s", (uint64_t)range->applied[i], name);
-        /* These two kinds arise only in a county that lacks officers. */
+        /* Two kinds arise only in a county that lacks officers, and no table is emptied. */
         if (range->last + 1 >= range->first + ENOUGH_SEEDS &&
-            strstr(name, "unowned_case") == NULL && strstr(name, "no_approver") == NULL)
+            strstr(name, "kind truncation") == NULL && strstr(name, "unowned_case") == NULL &&
+            strstr(name, "no_approver") == NULL)
             ok_named(range->applied[i] > 0, name);
     }
 }

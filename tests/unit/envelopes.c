@@ -41,6 +41,8 @@ static struct sw_str said(enum cdc_format format, const char *sample)
         put_row(&out, c->after);
         sw_buf_char(&out, ';');
     }
+    for (const struct cdc_change *c = m.truncated; c != NULL; c = c->next)
+        sw_buf_printf(&out, "%.*s emptied;", SW_STR_ARG(c->table));
     sw_buf_printf(&out, "%s%s", m.is_heartbeat ? "heartbeat" : "",
                   m.passed_over > 0 ? "passed" : "");
     return sw_buf_move(&out, &arena);
@@ -136,7 +138,8 @@ static void test_debezium(void)
            "T k=1 n=long > k=2 n=long;");
     is_str(said(f, "null"), "passed");
     is_str(said(f, "{'schema':null,'payload':null}"), "passed");
-    is_str(said(f, "{'op':'t'," SOURCE "}"), "passed");
+    is_str(said(f, "{'op':'t'," SOURCE "}"), "T emptied;");
+    is_str(said(f, "{'ddl':'truncate table T'," SOURCE "}"), "T emptied;");
     is_str(said(f, "{'ddl':'DROP TABLE t'," SOURCE "}"), "passed");
     is_str(said(f, "{'status':'BEGIN','id':'7','data_collections':null}"), "passed");
     is_str(said(f, "{'ts_ms':1796163011000}"), "heartbeat");
@@ -153,7 +156,7 @@ static void test_canal(void)
                    "{'k':'3','v':'6'}],'old':[{'v':null},{'k':'2'}]}"),
            "t v=null k=1 > k=1 v=5;t k=2 v=6 > k=3 v=6;");
     is_str(said(f, "{'table':'t','type':'DELETE','data':[{'k':'1'}],'old':null}"), "t k=1 > -;");
-    is_str(said(f, "{'table':'t','type':'TRUNCATE','isDdl':true,'data':null}"), "passed");
+    is_str(said(f, "{'table':'t','type':'TRUNCATE','isDdl':true,'data':null}"), "t emptied;");
     is_str(said(f, "{'table':'t','type':'QUERY','isDdl':false,'data':null}"), "passed");
     is_str(said(f, "{'type':'MHEARTBEAT'}"), "heartbeat");
     is_str(said(f, "{'table':'t','type':'INSERT','data':{'k':1}}"), "foreign");
@@ -189,7 +192,8 @@ static void test_wal2json(void)
     is_str(said(f, "{'action':'D','table':'t','identity':[{'name':'k','value':'a'}]}"),
            "t k=a > -;");
     is_str(said(f, "{'action':'B'}"), "passed");
-    is_str(said(f, "{'action':'T','table':'t'}"), "passed");
+    is_str(said(f, "{'action':'T','table':'t'}"), "t emptied;");
+    is_str(said(f, "{'change':[{'kind':'truncate','table':'t'}]}"), "t emptied;");
     is_str(said(f, "{'action':'M','timestamp':null,'prefix':'p'}"), "heartbeat");
     is_str(said(f, "{'action':'I','table':'t'}"), "foreign");
 }

@@ -108,6 +108,8 @@ struct sw_review_kind {
     bool stays_open_to_approval;
     /* If set, checks whether later data has left nothing to decide. */
     bool (*is_obsolete)(struct sw_engine *e, const struct sw_review_item *item);
+    /* If set, checks whether an item that ended long ago has to be kept all the same. */
+    bool (*is_needed)(struct sw_engine *e, const struct sw_review_item *item);
 
     /* Returns one line of Chinese about the item, in the engine's arena. May hold pseudonyms. */
     struct sw_str (*describe)(struct sw_engine *e, const struct sw_review_item *item);

@@ -15,6 +15,7 @@
 #include "core/engine/pipeline_internal.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review/fault.h"
+#include "core/engine/review/truncation.h"
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"
 #include "core/engine/state/change_reports.h"
@@ -199,6 +200,7 @@ static const struct handler {
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
     {TYPE(SW_ROW_CHANGED), sw_capture_apply, 0},
+    {TYPE(SW_TABLE_TRUNCATED), sw_truncation_apply, 0},
     {TYPE(SW_PENDING_DROP), sw_pending_drop, IS_ACT},
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_QUEUES_COUNTED), sw_outside_counts_apply, 0},

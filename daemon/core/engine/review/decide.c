@@ -181,6 +181,13 @@ sw_day sw_review_last_day(const struct sw_engine *e, const struct sw_review_item
                                  : sw_local_day(e, item->at) + kind->expire_after_days;
 }
 
+static bool is_needed(struct sw_engine *e, const struct sw_review_item *item)
+{
+    const struct sw_review_kind *kind = sw_review_kind_of(item);
+
+    return kind->is_needed != NULL && kind->is_needed(e, item);
+}
+
 void sw_reviews_pass_day(struct sw_engine *e)
 {
     for (uint32_t i = e->reviews->items.n; i-- > 0;) {
@@ -191,7 +198,8 @@ void sw_reviews_pass_day(struct sw_engine *e)
                 sw_review_end(e, item, SW_REVIEW_OBSOLETE, SW_STR(""));
             else if (!is_shelved(item) && e->today > sw_review_last_day(e, item))
                 conclude(e, item, SW_REVIEW_EXPIRED, SW_STR(""));
-        } else if (e->today - sw_local_day(e, item->decided) > ENDED_KEPT_DAYS) {
+        } else if (e->today - sw_local_day(e, item->decided) > ENDED_KEPT_DAYS &&
+                   !is_needed(e, item)) {
             sw_review_remove(e, item);
         }
     }

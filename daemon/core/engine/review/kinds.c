@@ -37,6 +37,7 @@
     KIND(gap) \
     KIND(unowned_household) \
     KIND(feed) \
+    KIND(truncation) \
     KIND(unread) \
     KIND(wrong_record)
 

@@ -17,6 +17,9 @@
  * that the row with SW_ROW_KEY is deleted or cancelled. In the log, it stands for a change or a
  * message that has left the county's records as they were. */
 #define SW_ROW_CHANGED "feed.row.changed"
+/* The type of an event about a feed: its captured table, which `table` in the data names, has been
+ * emptied. That changes no record. */
+#define SW_TABLE_TRUNCATED "feed.table.truncated"
 
 /* Attributes of a message's row: the low 32 bits of the sender's sequence number, a hash of the
  * name of its counter, and, if the message is retried, when it first arrived. */

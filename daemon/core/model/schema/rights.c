@@ -296,7 +296,8 @@ enum sw_refusal sw_feed_authorise(const struct sw_schema *s, const struct sw_reg
         return SW_REFUSED_FOREIGN_SOURCE;
     }
     if (sw_str_is(in->type, SW_HEARTBEAT) || sw_str_is(in->type, SW_BATCH_CLOSED) ||
-        (sw_str_is(in->type, SW_ROW_CHANGED) && f->has_layouts) ||
+        ((sw_str_is(in->type, SW_ROW_CHANGED) || sw_str_is(in->type, SW_TABLE_TRUNCATED)) &&
+         f->has_layouts) ||
         (sw_str_is(in->type, SW_WARNING_UNMATCHED) && reports_warnings(s, f)))
         return check_feed_event(f, in, err);
     if (!has_type(f, st, in->type)) {

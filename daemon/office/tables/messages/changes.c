@@ -131,11 +131,34 @@ static bool is_of_table(const struct cdc_change *c, const struct sw_layout_messa
     return false;
 }
 
+/* Reports that a table was emptied, under the name by which the layout knows it. The parts of a
+ * split table thus count as one. */
+static void add_truncation(struct conversion *v, const struct cdc_change *c)
+{
+    const struct sw_layout *l = v->of->layout;
+    const struct sw_str *table = l->messages.table;
+    const struct sw_str event = feed_event(l, SW_TABLE_TRUNCATED, v->arena);
+    struct sw_buf name = {0};
+
+    while (!cdc_is_of_table(c, *table, v->arena))
+        table++;
+    sw_jw_str(&(struct sw_jw){.out = &name}, *table);
+    message_add_row(l,
+                    sw_arena_printf(v->arena, "%.*s,\"data\":{\"table\":%s}}", (int)event.n - 1,
+                                    event.p, name.p),
+                    SW_STR(""), v->arena, v->out);
+    sw_buf_free(&name);
+}
+
 void message_changes_convert(const struct message_capture *of, const struct cdc_message *m,
                              struct sw_arena *arena, struct sw_feed_rows *out)
 {
     struct conversion v = {.of = of, .arena = arena, .out = out};
 
+    for (const struct cdc_change *c = m->truncated; c != NULL; c = c->next) {
+        if (is_of_table(c, &of->layout->messages, arena))
+            add_truncation(&v, c);
+    }
     for (const struct cdc_change *c = m->first; c != NULL; c = c->next) {
         if (is_of_table(c, &of->layout->messages, arena))
             convert(&v, c, m->is_untyped);

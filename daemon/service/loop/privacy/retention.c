@@ -39,6 +39,7 @@ static void add_purge(struct sw_service *p, struct batch *b)
                                            SW_APPLICATION_CONFIRM,
                                            SW_HEARTBEAT,
                                            SW_ROW_CHANGED,
+                                           SW_TABLE_TRUNCATED,
                                            "page.viewed",
                                            "page.listed",
                                            "page.printed",

@@ -100,8 +100,11 @@ passed=$(metric passed_over) rejected=$(metric rejected)
     debezium t 80 null null && debezium d 81 '{"setl_id":"J"}' null other
     echo '{"action":"T","table":"setl_d"}' && echo '{"type":"ALTER","isDdl":true,"table":"setl_d"}'
 } | send >/dev/null
-is "$(costs 9) $(($(metric passed_over) - passed)) $(metric rejected)" "27000 4 $rejected" \
-    "truncations, schema changes and other tables are only counted"
+is "$(costs 9) $(($(metric passed_over) - passed)) $(metric rejected)" "27000 2 $rejected" \
+    "a truncation removes nothing, and schema changes and other tables are only counted"
+truncations() { items review list | jq 'select(.kind.name == "truncation" and .state.name == "waiting").review'; }
+review=$(truncations)
+like "$(shouwang review show "$review")" "医保局的表setl_d在12月15日被清空" "the county gets one item about the truncation"
 
 # ---- a list ----
 feed=民政局
@@ -139,4 +142,16 @@ shouwang event import persons.csv 2>>setup.log
 before=$(listed 10 11)
 debezium d 26 '{"id":11}' null dibao_2026 | send >/dev/null
 is "$before $(listed 11)" "0 1 0" "the changes of somebody who is registered later count in their order"
+
+# ---- a table that is reloaded every week ----
+feed=医保局
+truncate_after() { # truncate_after DAYS
+    stop_daemon && advance $(($1 * 86400)) && start_daemon >/dev/null
+    echo '{"type":"TRUNCATE","isDdl":true,"table":"setl_d"}' | send >/dev/null
+}
+shouwang review close "$review" --by 孙主任 --reason 每周重装 >>setup.log 2>&1
+for _ in {1..6}; do truncate_after 6; done
+is "$(truncations)" "" "a habit of truncating is not reported again"
+stop_daemon && advance $((6 * 86400)) && start_daemon >/dev/null && truncate_after 6
+is "$(truncations | wc -l)" 1 "but a truncation after a pause is"
 done_testing

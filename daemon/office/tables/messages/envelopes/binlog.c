@@ -53,6 +53,10 @@ bool cdc_unwrap_canal(struct unwrapping *u, const struct sw_json *message)
     const struct sw_json *old = sw_json_first(message, "old");
     uint32_t i = 0;
 
+    if (sw_str_is(type, "TRUNCATE") && sw_json_get(message, "isDdl") != NULL) {
+        cdc_add_truncation(u, message);
+        return true;
+    }
     if (op == OTHER) {
         u->out->is_heartbeat = sw_str_ends(type, SW_STR("HEARTBEAT"));
         u->out->passed_over = !u->out->is_heartbeat;

@@ -8,6 +8,7 @@
 #include "base/crypto/crypt.h"
 #include "office/tables/messages/envelopes/envelopes_internal.h"
 #include <stdlib.h>
+#include <strings.h>
 
 #define DAY         (86400 * SW_SECOND)
 #define MILLISECOND (SW_SECOND / 1000)
@@ -328,6 +329,13 @@ static bool add_change(struct unwrapping *u, const struct sw_json *payload,
     return true;
 }
 
+static bool is_truncate(struct sw_str sql)
+{
+    static const char word[] = "TRUNCATE";
+
+    return sql.n >= sizeof(word) && strncasecmp(sql.p, word, sizeof(word) - 1) == 0;
+}
+
 bool cdc_unwrap_debezium(struct unwrapping *u, const struct sw_json *message)
 {
     const struct sw_json *wrapped = sw_json_get(message, "payload");
@@ -336,10 +344,13 @@ bool cdc_unwrap_debezium(struct unwrapping *u, const struct sw_json *message)
 
     if (op.n == 1 && strchr("rcud", op.p[0]) != NULL)
         return add_change(u, payload, cdc_member(message, "schema", SW_JOBJECT), op.p[0]);
+    if (sw_str_is(op, "t") || is_truncate(sw_str_trim(sw_json_text(payload, "ddl")))) {
+        cdc_add_truncation(u, sw_json_get(payload, "source"));
+        return true;
+    }
     u->out->is_heartbeat =
         sw_str_is(op, "m") || (payload->count == 1 && sw_json_get(payload, "ts_ms") != NULL);
-    u->out->passed_over = payload->kind == SW_JNULL || sw_str_is(op, "t") ||
-                          sw_json_get(payload, "ddl") != NULL ||
+    u->out->passed_over = payload->kind == SW_JNULL || sw_json_get(payload, "ddl") != NULL ||
                           sw_json_get(payload, "tableChanges") != NULL ||
                           sw_json_get(payload, "data_collections") != NULL;
     return u->out->is_heartbeat || u->out->passed_over > 0;

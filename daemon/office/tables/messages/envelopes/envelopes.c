@@ -49,6 +49,18 @@ struct cdc_change *cdc_add_change(struct unwrapping *u, struct cdc_change change
     return c;
 }
 
+void cdc_add_truncation(struct unwrapping *u, const struct sw_json *source)
+{
+    const struct sw_str database = sw_json_text(source, "database");
+    struct cdc_change *c = SW_ARENA_NEW(u->arena, struct cdc_change);
+
+    *c = (struct cdc_change){.next = u->out->truncated,
+                             .database = database.n > 0 ? database : sw_json_text(source, "db"),
+                             .schema = sw_json_text(source, "schema"),
+                             .table = sw_json_text(source, "table")};
+    u->out->truncated = c;
+}
+
 /* ---- rows --------------------------------------------------------------------------------- */
 
 struct image cdc_image(struct unwrapping *u)

@@ -27,7 +27,8 @@ struct cdc_change {
 
 struct cdc_message {
     struct cdc_change *first, *last;
-    uint32_t passed_over; /* schema changes, truncations, tombstones and marks of transactions */
+    struct cdc_change *truncated; /* the tables that were emptied; these have only their names */
+    uint32_t passed_over;         /* schema changes, tombstones and marks of transactions */
     bool is_heartbeat;
     /* The message is Debezium's and lacks its schema, so dates and decimals are still encoded. */
     bool is_untyped;

@@ -27,6 +27,8 @@ uint32_t cdc_image_hash(const struct sw_json *row);
 
 /* Appends a change to the message, with at.after set, and returns it. */
 struct cdc_change *cdc_add_change(struct unwrapping *u, struct cdc_change change);
+/* Notes that a table was emptied. `source` has its name in `table`, and its owner's beside it. */
+void cdc_add_truncation(struct unwrapping *u, const struct sw_json *source);
 /* Returns a member if it is of this kind, and otherwise NULL. */
 const struct sw_json *cdc_member(const struct sw_json *object, const char *key,
                                  enum sw_json_kind kind);

@@ -74,7 +74,7 @@ static bool unwrap_transaction(struct unwrapping *u, const struct sw_json *messa
         if (sw_str_is(kind, "message"))
             u->out->is_heartbeat = true;
         else if (sw_str_is(kind, "truncate"))
-            u->out->passed_over++;
+            cdc_add_truncation(u, c);
         else if (!(sw_str_is(kind, "insert") || sw_str_is(kind, "update") ||
                    sw_str_is(kind, "delete")) ||
                  !add_change(u, c, (char)(kind.p[0] - 'a' + 'A'),
@@ -115,7 +115,11 @@ bool cdc_unwrap_wal2json(struct unwrapping *u, const struct sw_json *message)
                           (struct sw_position){.time = commit_time(u, message),
                                                .log = place_in(message, "lsn"),
                                                .label = cdc_label(message, "xid", "", 0)});
+    if (action.p[0] == 'T') {
+        cdc_add_truncation(u, message);
+        return true;
+    }
     u->out->is_heartbeat = action.p[0] == 'M';
-    u->out->passed_over = strchr("BCT", action.p[0]) != NULL;
+    u->out->passed_over = strchr("BC", action.p[0]) != NULL;
     return u->out->is_heartbeat || u->out->passed_over > 0;
 }
