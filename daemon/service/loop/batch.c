@@ -169,6 +169,7 @@ void sw_service_flush(struct sw_service *p)
         .activations = {b->activations.at, b->activations.n},
         .gaps = {b->gaps.at, b->gaps.n},
         .identities = {b->identities.at, b->identities.n},
+        .unlisted = &b->unlisted,
         .new_key = b->rotates ? &b->new_key : NULL,
         .merges_journals = b->merges_journals,
     };
@@ -278,6 +279,7 @@ int64_t sw_service_take_changed_message(struct sw_service *p)
 static void finish_batch(struct sw_service *p, struct batch *b, sw_time took)
 {
     p->pos = b->commit.new_pos;
+    p->unlisted.bytes += b->unlisted;
     p->counts.commits++;
     p->counts.inputs += b->inputs.n;
     p->counts.commit_last = took;

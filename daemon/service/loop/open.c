@@ -288,6 +288,7 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
     if (rc == SW_OK)
         rc = use_initial_rules(p, err);
     p->pos = p->handed_pos = p->applied_pos;
+    p->unlisted.bytes = p->lease.unlisted;
     if (rc == SW_OK) {
         sw_service_recall_boot(p);
         rc = sw_service_check_erased(p, err);

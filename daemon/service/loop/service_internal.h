@@ -53,6 +53,7 @@ struct batch {
      * for immediate sending */
     SW_ROWS(bool) claimed;
     SW_ROWS(struct sw_bundle_row) bundles;
+    int64_t unlisted; /* see struct sw_commit */
     struct sw_purge purge;
     bool purges;
     bool rotates; /* this commit rotates the database to `new_key` */
@@ -99,7 +100,7 @@ struct sw_preparation {
     int fd;         /* the file of store/handover.h */
     struct sw_subprocess child;
     unsigned int failures;
-    sw_time erased_at, paused_until; /* CLOCK_MONOTONIC */
+    sw_time began, erased_at, paused_until; /* CLOCK_MONOTONIC */
 };
 
 /* One replacement of the engine (rebuild.c). While it runs, the writer thread owns the members
@@ -187,8 +188,14 @@ struct sw_service {
     /* number of rows that retention has deleted from the database but that the engine still has in
      * memory */
     int64_t purged_rows;
+    /* The rejected inputs that have left their list, but whose values may still be stored. */
+    struct {
+        int64_t bytes;
+        sw_day clean_on;      /* the last day on which there were none */
+        sw_time paused_until; /* CLOCK_MONOTONIC */
+    } unlisted;
     struct sw_rebuild *rebuild; /* the replacement of the engine that is running, or NULL */
-    /* the engine must be replaced after a retention purge */
+    /* the engine must be replaced after a retention purge, or to delete unused values */
     bool must_rebuild;
     /* the writer thread is to activate `next_rules` once all batches are committed, or is doing so
      */
@@ -394,8 +401,11 @@ enum sw_code sw_service_erase_again(struct sw_service *p, struct sw_str marked, 
 /* ---- retention.c -------------------------------------------------------------------------- */
 
 /* Hands the next part of the monthly purge of expired data to the writer, if a purge is due.
- * Returns true if the caller should call again at once. */
+ * Otherwise asks for a rebuild if unused values are due to be deleted. Returns true if the caller
+ * should call again at once. */
 bool sw_service_purge(struct sw_service *p);
+/* Notes that a rebuild has deleted all unused values. */
+void sw_service_note_sweep(struct sw_service *p);
 /* Records the progress of the retention purge after one part of it was committed. After the last
  * part, requests a rebuild of the engine if any rows were deleted. */
 void sw_service_purge_committed(struct sw_service *p, const struct sw_purge *w);

@@ -198,6 +198,9 @@ struct sw_commit {
     /* The concatenated keys of the identities to delete, or NULL. The buffer is read after the
      * erasure has run, so the erasure's check may still append keys. */
     const struct sw_buf *unused;
+    /* If set, receives the bytes of the rejected inputs that this commit has ended or deleted.
+     * Their values stay until a commit has `unused`. */
+    int64_t *unlisted;
     /* a key that sw_key_file_extend() has added to the key file, or NULL. The database gets a new
      * data key, and from this commit on only a key file with this key opens it. */
     const struct sw_cipher_key *new_key;
@@ -210,6 +213,7 @@ struct sw_lease {
     int64_t epoch;
     int64_t previous_epoch; /* the epoch of the owner before this one */
     int64_t pos;            /* position of the last input in the log; 0 if it is empty */
+    int64_t unlisted;       /* the sum of sw_commit.unlisted since the last commit with `unused` */
     struct sw_hash_key key; /* secret key for pseudonyms, generated with the database */
     /* the pseudonym key was read from the database into `key`; if false, call move_key() to read it
      * from its separate file */

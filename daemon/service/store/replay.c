@@ -202,17 +202,18 @@ static void mark_rejected(void *replay, const struct sw_rejected_row *row)
 }
 
 /* Finds the values that are no longer needed, once the whole log has been replayed. A pseudonym in
- * a step or an old message does not keep its value, and is shown masked from then on. */
+ * a step, an old message or a rejected input that has ended does not keep its value, and is shown
+ * masked from then on. */
 static enum sw_code find_unused_identities(struct sw_replay *r)
 {
-    const struct sw_rejected_filter all = {.limit = UINT32_MAX};
+    const struct sw_rejected_filter listed = {.open_only = true, .limit = UINT32_MAX};
     sw_time limit = r->q->limit;
     enum sw_code rc;
 
     if (r->unused == NULL || r->from > 0)
         return SW_OK;
     sw_query_limit(r->q, 3600 * SW_SECOND);
-    rc = sw_query_rejected(r->q, &all, mark_rejected, r, r->err);
+    rc = sw_query_rejected(r->q, &listed, mark_rejected, r, r->err);
     sw_query_limit(r->q, limit);
     if (rc == SW_OK)
         sw_directory_sweep(sw_engine_directory(r->engine), r->unused);

@@ -37,7 +37,7 @@ struct sw_replay {
     /* log position of the snapshot that the replay started from; 0 if none was used */
     int64_t from;
     /* If this is set and no snapshot is used, the engine's directory loses the values to which no
-     * logged or rejected input and no listed reply refers. Their keys are appended here. */
+     * logged input, open rejected input or listed reply refers. Their keys are appended here. */
     struct sw_buf *unused;
     int64_t last_identity;          /* id of the last row of the table `identity` that was loaded */
     char last_key[SW_IDENTITY_KEY]; /* that row's key */

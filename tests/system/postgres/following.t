@@ -105,4 +105,19 @@ halt a KILL
 pg=$old postgres stop immediate
 cp "$old/port" "$pg/" && postgres start && launch b && is_active b
 is_noticed H20005
+
+# The name in a dropped input is deleted at midnight, and is not the newest value.
+register H34 诸葛望山 'x","ended":"y'
+register H35 东方既白
+stand_by a
+wait_for is_level a
+shouwang event drop "$(query "SELECT max(id) FROM rejected")" --yes --by 孙主任 --reason 测试 >/dev/null 2>&1
+before=$(query "SELECT swept FROM service")
+advance 86400
+becomes t "a dropped input's values are deleted" query "SELECT swept > $before AND unlisted = 0 FROM service"
+halt b && is_active a
+register H34 诸葛望山
+halt a KILL
+launch b && is_active b
+like "$(shouwang household show H34)" 诸葛望山 "and a standby stores them again when they return"
 done_testing

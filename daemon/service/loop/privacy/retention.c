@@ -5,7 +5,12 @@
  * A purge begins at the first midnight of each month and after each start. It deletes up to a
  * thousand log rows per commit, interleaved with other work. If any rows were deleted, the engine
  * is then rebuilt (prepare.c) so that memory matches the log. This changes no result, because rules
- * may not look further back than the retention period, and older events are rejected. */
+ * may not look further back than the retention period, and older events are rejected.
+ *
+ * Only a rebuild finds out which personal values nothing uses any more. So one also follows when
+ * rejected inputs have left their list: at the next midnight or start, or at once if they are many.
+ */
+#include "base/os/clock.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/submissions/application_queries.h"
 #include "core/model/events/row_change.h"
@@ -88,15 +93,40 @@ void sw_service_hold_purge(struct sw_service *p, bool is_held)
         sw_service_more_to_do(p);
 }
 
+void sw_service_note_sweep(struct sw_service *p)
+{
+    /* A flood of rejected inputs must not keep the machine busy with rebuilds. */
+    constexpr int PAUSE_FACTOR = 4;
+    const sw_time now = sw_monotonic();
+
+    p->unlisted.bytes = 0;
+    p->unlisted.clean_on = sw_engine_day(p->engine);
+    p->unlisted.paused_until = now + PAUSE_FACTOR * (now - p->preparation.began);
+}
+
+/* Asks for a rebuild if it is time to delete the values of former rejected inputs. Returns whether
+ * it has. */
+static bool sweep_if_due(struct sw_service *p, sw_day today)
+{
+    constexpr int64_t MANY_BYTES = 4 << 20; /* a sixteenth of what the list can hold */
+
+    if (p->unlisted.bytes == 0)
+        p->unlisted.clean_on = today;
+    p->must_rebuild = p->unlisted.clean_on != today || (p->unlisted.bytes >= MANY_BYTES &&
+                                                        sw_monotonic() >= p->unlisted.paused_until);
+    return p->must_rebuild;
+}
+
 bool sw_service_purge(struct sw_service *p)
 {
     sw_day today = sw_engine_day(p->engine);
 
     if (today == SW_DAY_NEVER || sw_engine_in_backfill(p->engine) || p->must_rebuild ||
-        p->preparation.stage != PREPARATION_IDLE || p->is_purge_held ||
-        sw_retention_start(today, 0) == p->purged_month || p->with_writer > 0)
-        /* Expired data cannot or need not be purged now. If the only obstacle is that a database
-         * commit is in progress, this function is called again after that commit. */
+        p->preparation.stage != PREPARATION_IDLE || p->is_purge_held)
+        return false;
+    if (sw_retention_start(today, 0) == p->purged_month)
+        return sweep_if_due(p, today);
+    if (p->with_writer > 0) /* this function is called again after that commit */
         return false;
     add_purge(p, p->open);
     if (!p->open->purges) {

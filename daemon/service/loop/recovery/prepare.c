@@ -227,6 +227,7 @@ void sw_service_start_preparation(struct sw_service *p)
 
     w->erases = p->orders.n > 0;
     w->number = p->pos + 1;
+    w->began = sw_monotonic();
     if (w->erases && (x = sw_service_check_order(p)) == NULL)
         return;
     w->fd = sw_handover_file(&err);

@@ -68,7 +68,7 @@ enum sw_code sw_rebuild_take_over(struct sw_rebuild *r, void *reader, struct sw_
     return load(r, &r->handover, reader, err);
 }
 
-/* Takes over the engine without the purged data, and deletes the values that only they needed. */
+/* Takes over the engine without the purged data, and deletes the values that nothing needs. */
 static enum sw_code drop_purged(struct sw_rebuild *r)
 {
     const struct sw_service *p = r->service;
@@ -78,7 +78,7 @@ static enum sw_code drop_purged(struct sw_rebuild *r)
 
     if (rc == SW_OK)
         rc = sw_rebuild_take_over(r, NULL, &r->err);
-    return rc == SW_OK && r->unused.n > 0 ? p->conf.backend->commit(p->handle, &c, &r->err) : rc;
+    return rc == SW_OK ? p->conf.backend->commit(p->handle, &c, &r->err) : rc;
 }
 
 static void run(void *rebuild)
@@ -202,7 +202,7 @@ static void use_engine(struct sw_service *p, const struct sw_rebuild *r)
         return;
     if (r->rc == SW_OK && r->erasure != NULL)
         sw_service_note_erasure(p, r);
-    else if (r->rc == SW_OK)
+    else if (r->rc == SW_OK && p->purged_rows > 0)
         sw_log(SW_LOG_INFO, "store", "expired data was purged", "rows=%lld",
                (long long)p->purged_rows);
     sw_log(SW_LOG_INFO, "store", "the engine was replaced", "stopped_ms=%lld",
@@ -213,6 +213,7 @@ static void use_engine(struct sw_service *p, const struct sw_rebuild *r)
         sw_evaluations_restore(r->evaluations, p->engine, r->erasure != NULL);
         p->purged_rows = 0;
         p->must_rebuild = false;
+        sw_service_note_sweep(p);
     }
     /* Pretend that the last snapshot is very old, so that the next commit starts a new one. */
     p->snapshot_at = 1;

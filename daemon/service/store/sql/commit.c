@@ -204,9 +204,21 @@ static enum sw_code add_rejected(struct sw_db *db, const struct sw_rejected_row 
     return sw_cursor_run(&u, err);
 }
 
-static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row *r,
+/* Runs a statement that ends or deletes rejected inputs and returns their sizes. Adds those to
+ * s->unlisted. */
+static enum sw_code unlist(struct sw_store *s, struct sw_store_cursor *u, struct sw_err *err)
+{
+    while (sw_cursor_next(u))
+        s->unlisted += sw_get_int(u);
+    return sw_cursor_end(u, err);
+}
+
+static enum sw_code put_rejected(struct sw_store *s, const struct sw_rejected_row *r,
                                  struct sw_err *err)
 {
+    const int64_t unlisted = s->unlisted;
+    struct sw_db *db = &s->db;
+    enum sw_code rc;
     struct sw_store_cursor u;
 
     if (r->id == 0 && r->ended == 0)
@@ -216,7 +228,7 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
         sw_put_int(&u, r->ended);
         sw_put_str(&u, r->note);
         sw_put_int(&u, r->import);
-        return sw_cursor_run(&u, err);
+        return unlist(s, &u, err);
     }
     u = sw_db_cursor(db, TEXT_CHANGE_REJECTED);
     sw_put_int(&u, r->id);
@@ -225,7 +237,10 @@ static enum sw_code put_rejected(struct sw_db *db, const struct sw_rejected_row 
     sw_put_int(&u, r->ended);
     sw_put_str(&u, r->note);
     sw_put_int(&u, r->row_key);
-    return sw_cursor_run(&u, err);
+    rc = unlist(s, &u, err);
+    if (r->ended == 0) /* only its reason has changed */
+        s->unlisted = unlisted;
+    return rc;
 }
 
 static enum sw_code add_bundle(struct sw_db *db, const struct sw_bundle_row *b, struct sw_err *err)
@@ -374,10 +389,19 @@ static enum sw_code put_effects(struct sw_db *db, const struct sw_effects *fx, s
 static enum sw_code drop_rejected(struct sw_store *s, int text, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(&s->db, text);
+    const int64_t before = s->unlisted;
+    const enum sw_code rc = unlist(s, &u, err);
 
-    while (sw_cursor_next(&u))
-        s->rejected -= sw_get_int(&u);
-    return sw_cursor_end(&u, err);
+    s->rejected -= s->unlisted - before;
+    return rc;
+}
+
+static enum sw_code count_unlisted(struct sw_store *s, struct sw_err *err)
+{
+    struct sw_store_cursor u = sw_db_cursor(&s->db, TEXT_UNLISTED);
+
+    sw_put_int(&u, s->unlisted);
+    return sw_cursor_run(&u, err);
 }
 
 /* Limits the number and total size of rejected inputs, so that a sender of garbage cannot fill the
@@ -415,7 +439,8 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
     if (rc == SW_OK && c->fx != NULL)
         rc = put_effects(db, c->fx, err);
     EACH(rc, db, c->outbox, change_outbox, err);
-    EACH(rc, db, c->rejected, put_rejected, err);
+    s->unlisted = 0;
+    EACH(rc, s, c->rejected, put_rejected, err);
     for (size_t i = 0; i < c->rejected.n && s->rejected >= 0; i++) {
         const size_t n = c->rejected.at[i].body.n;
 
@@ -439,7 +464,11 @@ static enum sw_code put_all(struct sw_store *s, const struct sw_commit *c, struc
         rc = sw_store_purge(s, c->purge, err);
         s->rejected = -1;
     }
-    if (rc == SW_OK && c->unused != NULL && c->unused->n > 0)
+    if (rc == SW_OK && s->unlisted > 0)
+        rc = count_unlisted(s, err);
+    if (c->unlisted != NULL)
+        *c->unlisted = s->unlisted;
+    if (rc == SW_OK && c->unused != NULL)
         rc = sw_store_drop_identities(db, sw_buf_view(c->unused), err);
     EACH(rc, db, c->activations, add_activation, err);
     EACH(rc, db, c->gaps, put_gaps, err);

@@ -1,14 +1,14 @@
 /* identity.c - writes the table `identity`. */
 #include "service/store/sql/sql_internal.h"
 
-enum statements { KEYS, DROP, EXTEND_PURGE, STATEMENTS };
+enum statements { KEYS, DROP, NOTE_SWEEP, STATEMENTS };
 
 static const char *const statements[STATEMENTS] = {
     [KEYS] = "SELECT id, token FROM identity",
     [DROP] = "DELETE FROM identity WHERE id = ?1",
-    /* Values go some time after their purge, and a standby may have loaded them in between. */
-    [EXTEND_PURGE] = ("UPDATE purge SET pos = (SELECT pos FROM service)"
-                      " WHERE month = (SELECT max(month) FROM purge)"),
+    /* A standby has loaded the deleted values, and must not take them for stored. */
+    [NOTE_SWEEP] =
+        "UPDATE service SET unlisted = 0, swept = CASE WHEN ?1 > 0 THEN pos ELSE swept END",
 };
 const struct sw_statements sw_identity_statements = {statements, STATEMENTS};
 
@@ -39,15 +39,16 @@ enum sw_code sw_store_drop_identities(struct sw_db *db, struct sw_str keys, stru
 
     for (size_t at = 0; at < keys.n; at += SW_IDENTITY_KEY)
         sw_intern_add(&unused, sw_str_sub(keys, at, SW_IDENTITY_KEY));
-    while (rc == SW_OK && sw_cursor_next(&u)) {
+    while (rc == SW_OK && keys.n > 0 && sw_cursor_next(&u)) {
         int64_t id = sw_get_int(&u);
 
         if (sw_intern_find(&unused, sw_get_str(&u)) != SW_NONE)
             rc = drop(&own, id, err);
     }
     rc = sw_cursor_finish(&u, rc, err);
-    if (rc == SW_OK && keys.n > 0) {
-        u = sw_db_cursor(&own, EXTEND_PURGE);
+    if (rc == SW_OK) {
+        u = sw_db_cursor(&own, NOTE_SWEEP);
+        sw_put_int(&u, keys.n > 0);
         rc = sw_cursor_run(&u, err);
     }
     sw_db_end_view(&own);

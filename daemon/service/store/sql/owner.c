@@ -103,9 +103,12 @@ static const char *const texts[STORE_TEXTS] = {
         "UPDATE rejected SET reason = coalesce(?2, reason),"
         " text = coalesce(seal('rejected.text', ?3), text), ended = ?4,"
         " note = seal('rejected.note', ?5) WHERE ended = 0 AND id = coalesce(nullif(?1, 0),"
-        " (SELECT id FROM rejected WHERE row_key = ?6 AND row_key <> 0 AND ended = 0))",
+        " (SELECT id FROM rejected WHERE row_key = ?6 AND row_key <> 0 AND ended = 0))"
+        " RETURNING length(body)",
     [TEXT_RETRACT_REJECTED] = "UPDATE rejected SET ended = ?1, note = seal('rejected.note', ?2)"
-                              " WHERE row_key <> 0 AND ended = 0 AND import = ?3",
+                              " WHERE row_key <> 0 AND ended = 0 AND import = ?3"
+                              " RETURNING length(body)",
+    [TEXT_UNLISTED] = "UPDATE service SET unlisted = unlisted + ?1",
     [TEXT_REFUSAL] = "INSERT INTO refusal (reason, n) VALUES (?1, 1)"
                      " ON CONFLICT (reason) DO UPDATE SET n = refusal.n + 1",
     [TEXT_TRIM_REJECTED] =
@@ -121,7 +124,7 @@ static const char *const texts[STORE_TEXTS] = {
         " OVER (PARTITION BY feed ORDER BY id DESC) - length(body) AS newer FROM rejected"
         " WHERE length(body) > 65536) AS sizes WHERE newer > 33554432) RETURNING length(body)",
     [TEXT_TAKE_OVER] = "UPDATE service SET epoch = CASE WHEN epoch < ?1 THEN ?1 ELSE epoch + 1 END"
-                       " WHERE id = 0 RETURNING epoch, pos",
+                       " WHERE id = 0 RETURNING epoch, pos, unlisted",
     [TEXT_META] = "SELECT value FROM meta WHERE name = ?1",
     [TEXT_READ_LOG] = "SELECT seq, now, kind, unseal('event.body', body, seq) FROM event"
                       " WHERE seq > ?1 ORDER BY seq",
@@ -231,6 +234,7 @@ enum sw_code sw_store_take_over(struct sw_store *s, int64_t least, struct sw_lea
     while (sw_cursor_next(&u)) {
         out->epoch = sw_get_int(&u);
         out->pos = sw_get_int(&u);
+        out->unlisted = sw_get_int(&u);
     }
     rc = sw_cursor_end(&u, err);
     if (rc == SW_OK && out->epoch == 0)

@@ -66,7 +66,7 @@ static const char *const statements[STATEMENTS] = {
     [DROP_APPLICATION] = drop_expired_application,
     [DROP_OWN] = "DELETE FROM own_event WHERE type = ?1 AND at < ?2 RETURNING 1",
     /* Deletes rejected inputs that are too old to be retried. */
-    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1 RETURNING 1",
+    [DROP_REFUSED] = "DELETE FROM rejected WHERE at < ?1 RETURNING length(body)",
     [DROP_VIEWS] = drop_access_records,
     [LASTING_CASES] = "SELECT household, min(opened) FROM cases WHERE opened < ?1"
                       " AND (state <> 'closed' OR updated >= ?1) GROUP BY household",
@@ -303,14 +303,16 @@ static enum sw_code drop_changes(struct sw_db *db, sw_time cutoff, int64_t *n, s
 
 /* Deletes expired rows outside the log: rejected inputs, the engine's own events, and audit records
  * of access and of changes. */
-static enum sw_code drop_others(struct sw_db *db, struct sw_purge *w, int64_t *others,
-                                struct sw_err *err)
+static enum sw_code drop_others(struct sw_store *s, struct sw_db *db, struct sw_purge *w,
+                                int64_t *others, struct sw_err *err)
 {
     struct sw_store_cursor u = sw_db_cursor(db, DROP_REFUSED);
     enum sw_code rc;
 
     sw_put_int(&u, newest_of(w));
-    rc = run_and_count(&u, others, err);
+    for (; sw_cursor_next(&u); ++*others)
+        s->unlisted += sw_get_int(&u);
+    rc = sw_cursor_end(&u, err);
     for (size_t i = 0; rc == SW_OK && i < w->types.n; i++) {
         u = sw_db_cursor(db, DROP_OWN);
         sw_put_str(&u, w->types.at[i].type);
@@ -340,7 +342,7 @@ enum sw_code sw_store_purge(struct sw_store *s, struct sw_purge *w, struct sw_er
     rc = purge_log(&own, w, err);
     from_log = w->deleted;
     if (rc == SW_OK && w->done)
-        rc = drop_others(&own, w, &others, err);
+        rc = drop_others(s, &own, w, &others, err);
     if (rc == SW_OK && w->deleted > 0) {
         struct sw_store_cursor u = sw_db_cursor(&own, COUNT);
 

@@ -183,7 +183,8 @@ static const char *const texts[QUERY_PERSISTED] = {
     [QUERY_MESSAGE_OF_REF] = "SELECT message FROM message_ref WHERE name = ?1",
     [QUERY_IDENTITIES] = "SELECT id, token, unseal('identity.value', value, token) FROM identity"
                          " WHERE id > ?1 ORDER BY id",
-    [QUERY_LAST_PURGE] = "SELECT coalesce(max(pos), 0) FROM purge",
+    [QUERY_LAST_PURGE] = ("SELECT max(pos) FROM (SELECT pos FROM purge UNION ALL SELECT swept FROM "
+                          "service) AS positions"),
     [QUERY_BUNDLE] = "SELECT unseal('bundle.body', body) FROM bundle WHERE digest = ?1",
     [QUERY_ACTIVATIONS] =
         "SELECT number, activation.seq, activation.at, digest, version, origin,"

@@ -22,6 +22,7 @@ struct sw_store {
     bool has_erased;
     bool stopped;     /* a failure left the database in an unknown state, so writes are refused */
     int64_t rejected; /* total bytes of stored rejected inputs; -1 if it must be recounted */
+    int64_t unlisted; /* bytes of those that the open transaction has ended or deleted */
     /* the progress of encrypting older values with the newest data key */
     struct {
         bool is_running;
@@ -73,6 +74,7 @@ enum sw_store_text {
     TEXT_REJECTED,
     TEXT_CHANGE_REJECTED,
     TEXT_RETRACT_REJECTED,
+    TEXT_UNLISTED,
     TEXT_REFUSAL,
     TEXT_TRIM_REJECTED,
     TEXT_DROP_REJECTED,

@@ -109,6 +109,12 @@ static const unsigned char alerts_sql[] = {
 static const char *const format_9[] = {
     /* The topic of a text without a case. The text is dropped once its topic has ended. */
     "ALTER TABLE notice ADD COLUMN topic TEXT;", "ALTER TABLE message ADD COLUMN topic TEXT;",
+    /* The bytes of the rejected inputs that have ended or gone since unused values were last
+     * deleted from `identity`, and the log's position then. Older versions kept no count. */
+    "ALTER TABLE service ADD COLUMN unlisted INTEGER NOT NULL DEFAULT 0;",
+    "ALTER TABLE service ADD COLUMN swept INTEGER NOT NULL DEFAULT 0;",
+    ("UPDATE service SET unlisted = 1 WHERE (SELECT max(id) FROM rejected) >"
+     " (SELECT count(*) FROM rejected WHERE ended = 0);"),
     /* When a gateway's pause ends by itself. */
     "ALTER TABLE gateway_pause ADD COLUMN until INTEGER;",
     /* The people that a ladder has tried, those unable to go, and the emergency for which it

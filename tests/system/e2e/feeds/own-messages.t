@@ -194,6 +194,15 @@ becomes "false 1" "the draft is a fault" status_of '"\(.can_receive) \([.faults[
 rm "$work/rules/feeds/draft.yaml"
 becomes true "which ends with it" status_of .can_receive
 
+# ---- the values of messages that have left the list ----------------------------------------------
+stranger() { echo "{\"who\":\"$1\",\"also\":\"$zhang\",\"ward\":\"心内科\"}" | post his >/dev/null; refused .number | sort -n | tail -1; }
+stored() { for value; do db "select count(*) from identity where value = '$value'"; done | xargs; }
+first=$(stranger 钱陌生) second=$(stranger 孙陌生)
+shouwang event drop "$first" --yes --by tester --reason test >/dev/null 2>&1
+stop_daemon && start_daemon
+becomes "0 1 1 1" "a dropped message takes along the values that nothing else uses" stored 钱陌生 孙陌生 心内科 $zhang
+like "$(shouwang event show "$second")" 孙陌生 "and an open one keeps its own"
+
 # ---- erasure -------------------------------------------------------------------------------------
 wang=610999195001010014
 {
