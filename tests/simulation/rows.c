@@ -5,7 +5,7 @@
  * regenerates its keys, persons move or get new identity numbers, and the service crashes.
  * A second county gets bills that share a number, and partial refunds. A third gets the changes as
  * a hospital's own messages, and a fourth as captured changes that are all dated to one second. */
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/review.h"
 #include "office/feeds/uploads/absence.h"
 #include "office/tables/tables.h"
@@ -38,6 +38,7 @@ struct trial {
     struct play county;
     unsigned first_key; /* the number in the key of row 0 */
     bool has_retracted;
+    bool was_asked; /* about a refund of the last read, so that its bill has counted meanwhile */
     struct bill table[ROWS];
     const struct bill *resettled; /* the table also refunds its previous settlement; or NULL */
     bool is_subscribed;
@@ -97,8 +98,8 @@ static struct sw_str write_table(struct trial *t, char separator)
                           b->settlement, idnos[b->person], b->day, b->yuan, b->standing != VOIDED);
         if (b->standing == REFUNDED)
             sw_buf_printf(&out, "%cR%u,%s,2026-03-02,21,-%u,1,B%u-%u", separator,
-                          t->first_key + row, idnos[draw(t, PERSONS)], b->yuan, t->first_key + row,
-                          b->settlement);
+                          t->first_key + row, idnos[(b->person + row) % PERSONS], b->yuan,
+                          t->first_key + row, b->settlement);
         if (b == t->resettled)
             sw_buf_printf(&out, "%cQ,%s,2026-03-02,21,-%u,1,B%u-%u", separator, idnos[b->person],
                           b->yuan, t->first_key + row, b->settlement - 1);
@@ -113,6 +114,40 @@ static unsigned count_serious(const struct sw_engine *e)
     for (uint32_t h = 0; h < sw_household_count(e); h++)
         n += sw_has_serious_case(e, h);
     return n;
+}
+
+/* The numbers of the open questions of one kind. */
+struct questions {
+    const char *kind;
+    uint32_t number[ROWS];
+    size_t n;
+};
+
+static void note_question(void *ctx, const struct sw_review_item *item)
+{
+    struct questions *q = ctx;
+
+    if (strcmp(item->kind, q->kind) != 0)
+        return;
+    SW_ASSERT(q->n < ROWS);
+    q->number[q->n++] = item->number;
+}
+
+/* Lets the county's officer approve or decline all such questions, and returns their number. */
+static size_t answer_questions(struct checker *c, struct trial *t, const char *kind,
+                               const char *answer)
+{
+    const struct sw_engine *e = sw_service_engine(t->county.service);
+    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
+    struct questions q = {.kind = kind};
+
+    sw_review_each(view, note_question, &q);
+    sw_view_close(view);
+    for (size_t i = 0; i < q.n; i++)
+        PLAY(t, "event review.%s review/%u by=X1 reason=问过医院", answer, q.number[i]);
+    for (size_t i = 0; sw_review_kind_at(i) != NULL; i++)
+        c->applied[INVARIANTS + i] += strcmp(sw_review_kind_at(i)->name, kind) == 0 ? q.n : 0;
+    return q.n;
 }
 
 /* Offers the table as uploads/apply.c offers a long read. */
@@ -155,11 +190,15 @@ static void read_table(struct checker *c, struct trial *t)
     for (uint32_t i = 0; i < s.absent.n; i++) {
         const unsigned serious = count_serious(e);
 
-        o.body = sw_row_retraction(e, s.source, s.absent.at[i], &t->arena);
+        o.body = sw_row_absence(e, s.source, sw_str(s.id), s.absent.at[i], &t->arena);
         SW_ASSERT(sw_service_push(p->service, &o));
         if (count_serious(e) < serious)
             violated(c, INV_CHANGING_ROWS, "an absent row has ended a serious case");
     }
+    while (!sw_service_end_batch(p->service, SW_TABLE_BATCH, o.author, SW_STR(""))) {}
+    sw_service_flush(p->service);
+    /* An amount may happen to have fallen by its refund. */
+    t->was_asked = answer_questions(c, t, "refund_included", "decline") > 0;
     sw_absence_free(&s);
     sw_table_match_free(&match);
     free(rows.at);
@@ -245,7 +284,7 @@ static void settle_again(struct checker *c, struct trial *t, struct bill *b)
     read_table(c, t);
     t->resettled = NULL;
     compare(c, t, true);
-    for (uint32_t i = 0; i < sw_case_count(e); i++) {
+    for (uint32_t i = 0; !t->was_asked && i < sw_case_count(e); i++) {
         if ((sw_case_at(e, i)->alerts.raised == e->now || sw_case_at(e, i)->opened == e->now) &&
             !exempt(c, EX_OWN_RULE_RESETTLED, has_own_rule_as_cause(e, i)))
             violated(c, INV_CHANGING_ROWS, "a bill that was settled again has raised an alert");
@@ -394,39 +433,6 @@ static enum sw_ack_kind send_message(struct trial *t, struct sw_str message)
     return t->county.ack.kind;
 }
 
-/* The numbers of the open questions whether a record has changed back. */
-struct questions {
-    uint32_t number[ROWS];
-    size_t n;
-};
-
-static void note_question(void *ctx, const struct sw_review_item *item)
-{
-    struct questions *q = ctx;
-
-    if (strcmp(item->kind, "changed_back") != 0)
-        return;
-    SW_ASSERT(q->n < ROWS);
-    q->number[q->n++] = item->number;
-}
-
-/* Lets the county's officer approve or decline all those questions, and returns their number. */
-static size_t answer_questions(struct checker *c, struct trial *t, const char *answer)
-{
-    const struct sw_engine *e = sw_service_engine(t->county.service);
-    struct sw_engine *view = sw_view_open(e, e->rules, e->today);
-    struct questions q = {};
-
-    sw_review_each(view, note_question, &q);
-    sw_view_close(view);
-    for (size_t i = 0; i < q.n; i++)
-        PLAY(t, "event review.%s review/%u by=X1 reason=问过医院", answer, q.number[i]);
-    for (size_t i = 0; sw_review_kind_at(i) != NULL; i++)
-        c->applied[INVARIANTS + i] +=
-            strcmp(sw_review_kind_at(i)->name, "changed_back") == 0 ? q.n : 0;
-    return q.n;
-}
-
 /* Returns a message with all rows, some of them changed for the moment. It is to arrive late. */
 static struct sw_str write_late_message(struct trial *t, unsigned number)
 {
@@ -448,9 +454,6 @@ static void play_messages(struct checker *c, struct trial *t, enum ordering orde
     struct bill before[ROWS] = {0};
     struct sw_str sent[FILES];
 
-    PLAY(t, "cadre X1 name=秦主任 phone=13800138077");
-    PLAY(t, "team TX name=县专班 leader=X1 role=county");
-    PLAY(t, "assignment AX area=610999000000 team=TX");
     for (unsigned row = 0; row < ROWS; row++)
         t->table[row] = (struct bill){VALID, row % PERSONS, .day = 1, .yuan = 6000 + row};
     if (send_message(t, write_message(t, before, 1, "cents")) != SW_ACK_REFUSED)
@@ -464,12 +467,12 @@ static void play_messages(struct checker *c, struct trial *t, enum ordering orde
             write_message(t, has_late ? (struct bill[ROWS]){} : before, 2 * round + 3, "fen");
         if (send_message(t, sent[round]) == SW_ACK_REFUSED)
             violated(c, INV_CHANGING_ROWS, "a message was refused: %s", t->county.ack_text);
-        if (answer_questions(c, t, "approve") > 0 && ordering != BY_NOTHING)
+        if (answer_questions(c, t, "changed_back", "approve") > 0 && ordering != BY_NOTHING)
             violated(c, INV_CHANGING_ROWS, "a person was asked about the newest message");
         compare(c, t, true);
         PLAY(t, "%s", draw(t, 4) == 0 ? "crash" : "pass 5m");
         (void)send_message(t, has_late ? late : sent[draw(t, round + 1)]);
-        (void)answer_questions(c, t, "decline");
+        (void)answer_questions(c, t, "changed_back", "decline");
         compare(c, t, true);
         memcpy(before, t->table, sizeof(before));
         for (unsigned n = 0; n < 3; n++)
@@ -579,6 +582,9 @@ static void open_county(struct trial *t, struct play *p, const char *name, struc
     PLAY(t, "area 610999000000 name=平川县");
     PLAY(t, "area 610999101000 name=大溪镇");
     PLAY(t, "area 610999101201 name=石桥村");
+    PLAY(t, "cadre X1 name=秦主任 phone=13800138077");
+    PLAY(t, "team TX name=县专班 leader=X1 role=county");
+    PLAY(t, "assignment AX area=610999000000 team=TX");
     for (unsigned i = 0; i < PERSONS; i++) {
         PLAY(t, "household H%u area=610999101201 members_n=2 income_12m=30000", i);
         PLAY(t, "person P%u household=H%u idno=%s", i, i, idnos[i]);

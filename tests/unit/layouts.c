@@ -37,8 +37,8 @@ static void put_data(struct sw_json *data, struct sw_buf *out)
     sw_jw_value(&(struct sw_jw){.out = out}, data);
 }
 
-/* Appends an event as "TYPE SUBJECT DAY DATA". A reversal shows the line of its bill instead of
- * data, or "earlier" if the table lacks the bill, or "cancelled" if the bill was skipped. */
+/* Appends an event as "TYPE SUBJECT DAY DATA". A reversal shows the line of the bill that it
+ * names instead of data. Otherwise it shows whether the table has a bill that it could reverse. */
 static void put_event(struct sw_str text, uint32_t line, struct sw_str ids[100], struct sw_buf *out)
 {
     struct sw_json *e = NULL;
@@ -59,7 +59,7 @@ static void put_event(struct sw_str text, uint32_t line, struct sw_str ids[100],
         sw_buf_cstr(out, "ends");
     else if (sw_json_get(e, "data") != NULL)
         put_data(sw_json_get(e, "data"), out);
-    else if (bill < 100)
+    else if (bill < 100 && !sw_str_eq(ids[bill], ids[line % 100]))
         sw_buf_printf(out, "reverses %u", bill);
     else
         sw_buf_cstr(out,
@@ -232,9 +232,10 @@ static void test_refunds(void)
                                   PAID("J4", B, "7")),
                NULL);
 
-    has(got, REVERSES(5, A, 4) REVERSES(6, A, 4) REVERSES(7, A, 2) REVERSES(8, A, earlier));
-    has(got, REVERSES(9, B, 3));
-    has(got, REVERSES(10, B, here));
+    has(got, REVERSES(5, A, here) REVERSES(6, A, here) REVERSES(7, A, here));
+    has(got, REVERSES(9, B, here) REVERSES(10, B, here));
+    has(import(SW_STR(BILLS PAID("J1", A, "100") PAID("T1", B, "-100")), NULL),
+        REVERSES(3, B, earlier));
     got = import(SW_STR("结算ID,证件号码,结算日期,总费用,基金支付总额,医疗类别,是否有效\n"
                         "S1," A ",2026-03-01,90,#N/A,住院,是\nS2," A ",2026-03-01,90,30,住院,否\n"
                         "S2," A ",2026-03-01,90,20,住院,是\n"),

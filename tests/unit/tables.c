@@ -341,7 +341,7 @@ static void test_event(void)
     is_str(sw_str(out.p),
            "{\"specversion\":\"1.0\",\"id\":\"row-4253ee6998c79e121b9bfd00ea5396bf\","
            "\"source\":\"table/医保局\",\"type\":\"bill\",\"subject\":\"person/P1\","
-           "\"time\":\"2024-03-01T00:00:00+08:00\","
+           "\"time\":\"2024-03-01T00:00:00+08:00\",\"states\":\"record\","
            "\"data\":{\"kind\":\"inpatient\",\"paid\":12000.5}}");
     sw_buf_free(&out);
 }

@@ -88,6 +88,7 @@ struct sw_context {
     /* True while sw_engine_replay() restores data from the log. No rule is then evaluated and
      * nothing is decided. */
     bool replaying;
+    bool skips_waits; /* see sw_deletions_skip_waits() */
     /* True during backfill: past events are being loaded, and no message is sent. */
     bool backfill;
     /* True if the backfill is that of a guided go-live, which runs at the present time. */

@@ -4,6 +4,7 @@
 #define ENGINE_PIPELINE_INTERNAL_H
 
 #include "core/engine/feeds/feeds.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/review/review.h"
 #include "core/engine/submissions/submissions.h"
@@ -56,6 +57,14 @@ struct sw_pipeline {
 enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *in);
 /* Checks whether events of this type are decisions, whose data no replay reads. */
 bool sw_is_decision(struct sw_str type);
+
+/* ---- apply/statements.c ---------------------------------------------------------------------- */
+
+/* Applies an SW_ROW_CHANGED event. */
+enum sw_verdict sw_row_changed_apply(struct sw_engine *e, const struct sw_envelope *env);
+/* Lets the rows that wait for the end of their batch take effect: some hundreds as an act of the
+ * sender of `env`, or all if that is NULL. */
+void sw_batch_settle(struct sw_engine *e, const struct sw_envelope *env, enum sw_batch_kind which);
 
 /* ---- apply/apply.c --------------------------------------------------------------------------- */
 

@@ -52,6 +52,7 @@ static const struct {
     [SW_TIMER_FEEDS] = {sw_feeds_report_wanted, sw_feeds_report_fire},
     [SW_TIMER_PAUSES] = {sw_pauses_wanted, sw_pauses_fire},
     [SW_TIMER_LADDER] = {sw_ladder_wanted, sw_ladder_fire},
+    [SW_TIMER_DELETIONS] = {sw_deletions_wanted, sw_deletions_fire},
 };
 
 /* Checks whether the forecast of one area leaves a timer out. Those are the timers of other areas'
@@ -193,10 +194,10 @@ static bool fire_before(struct sw_engine *e, sw_time end)
         if (due.who >> 32 == SW_TIMER_LADDER)
             fire_close_ladders(e);
         sw_arena_reset(&e->arena);
-        if (due.who >> 32 == SW_TIMER_EXPIRY && sw_engine_due(e) <= e->today)
-            /* This timer marked the expiry of an event about an area, which has made subjects due
-             * for evaluation. Stop firing timers, so that they are evaluated before time
-             * advances. */
+        if ((due.who >> 32 == SW_TIMER_EXPIRY || due.who >> 32 == SW_TIMER_DELETIONS) &&
+            sw_engine_due(e) <= e->today)
+            /* This timer has made subjects due for evaluation. Stop firing timers, so that they are
+             * evaluated before time advances. */
             return false;
     }
     return true;
@@ -336,8 +337,10 @@ enum sw_verdict sw_tick_apply(struct sw_engine *e, const struct sw_input *in)
                          _("a tick must carry today's date or a later one"));
     if (day > e->today || is_retracting)
         sw_before_change(e, SW_NONE);
-    if (day > e->today)
+    if (day > e->today) {
         sw_retraction_finish(e);
+        sw_batch_settle(e, NULL, SW_ANY_BATCH); /* a table that was broken off has no end */
+    }
     sw_retraction_continue(e);
     if (e->ctx.replaying)
         return replay_tick(e, day, when);

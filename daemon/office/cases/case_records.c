@@ -3,7 +3,7 @@
 #include "core/engine/cases/cases.h"
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/feeds/feeds.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/state/records.h"
 #include "core/rules/causes.h"
 #include "office/cases/cases_internal.h"

@@ -6,7 +6,7 @@
  */
 #include "api/api.h"
 #include "base/text/utf8.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/review.h"
 #include "core/model/events/imported.h"
 #include "core/rules/folder.h"
@@ -193,7 +193,7 @@ static void offer_events(struct attempt *a, const struct sw_rejected_row *r,
     const struct sw_str import = sw_arena_str(&call->arena, sw_json_text(record, SW_IMPORT_ID));
     /* A doubtful row is stored already, so its correction is meant to replace that. */
     struct sw_table_match table = {
-        .round = SW_UNLIKE, .is_retry = !sw_str_is(sw_json_text(record, "code"), SW_ROW_DOUBT)};
+        .round = SW_LAST_ROUND, .is_retry = !sw_str_is(sw_json_text(record, "code"), SW_ROW_DOUBT)};
     struct sw_offer offer = {.source = &source,
                              .table = &table,
                              .token = (uintptr_t)a,

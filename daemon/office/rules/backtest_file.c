@@ -5,7 +5,7 @@
  * tested rules. Rows are therefore refused, recognised as repeats and pseudonymised as in an
  * import. Nothing is stored. */
 #include "base/os/file.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/model/events/imported.h"
 #include "core/rules/settings.h"
 #include "office/rules/backtest.h"

@@ -74,8 +74,7 @@ struct table_part {
     struct sw_intern names;
     void *groups;
     size_t groups_cap;
-    struct sw_intern places;       /* the places that have been registered so far */
-    struct table_refunds *refunds; /* NULL unless some row retracts another */
+    struct sw_intern places; /* the places that have been registered so far */
 };
 
 /* The number of a sheet's rows that were skipped for one reason. */
@@ -237,7 +236,7 @@ struct sw_table {
     struct sw_intern reversed; /* the ids of the events that rows of this file reverse */
     bool pays_help;            /* a row of events.csv pays help */
     /* What follows the other rows, in this order. The texts are in `arena`. */
-    SW_ROWS(struct table_result) late_refunds, postponed;
+    SW_ROWS(struct table_result) postponed;
     struct sw_layout bare; /* has only the schema; for the cells of a register table */
     struct sw_buf why;     /* the reasons for refusing the current row, separated by semicolons */
     struct sw_buf data;    /* scratch space for the data of an event */
@@ -388,9 +387,6 @@ void table_emit(struct table_sheet *t, bool is_of_row);
 /* Does the same for the current row's event with this id, unless it has to follow its reversal; see
  * sw_table_request.puts_reversed_last. */
 void table_emit_reversible(struct table_sheet *t, struct sw_str id);
-/* Emits the event that refunds or voids the bill with this id, but not before its new settlement.
- */
-void table_emit_refund(struct table_sheet *t, const char *bill, bool is_of_row);
 /* Moves the current row's event behind the rows that are not postponed. */
 void table_postpone(struct table_sheet *t);
 /* Notes what the current row of events.csv reverses or repays, during the survey. */
@@ -541,47 +537,31 @@ void table_survey_shift(struct table_sheet *t);
 /* Converts a row of a register table with field names as titles. */
 void table_convert_register(struct table_sheet *t);
 
-/* ---- refunds (table_refund.c) ------------------------------------------------------------- */
+/* ---- bills (table_bills.c) ---------------------------------------------------------------- */
 
-/* A row that may be refunded, or a refund. `amounts` is a hash of the subject and of the amounts
- * without their signs. */
+/* A row that may be refunded, or a refund. */
 struct table_bill {
-    const char *id;           /* the id that the row's key gives */
-    const char *original;     /* the id of the bill that the row names and retracts, or NULL */
-    uint64_t amounts, person; /* `person` is a hash of the subject alone */
-    int64_t fen;              /* the first required amount */
-    sw_time at;               /* 0 in a file, whose rows are paired in the order of their lines */
-    sw_day day;
+    const char *id;       /* the id that the row's key gives */
+    const char *original; /* the id of the bill that the row names and retracts, or NULL */
+    uint64_t person;      /* a hash of the subject */
+    int64_t fen;          /* the first required amount */
     bool is_refund, is_cancelled, is_charge; /* a charge has some positive amount */
+};
+
+/* What a table has about one person. */
+struct table_person {
+    int64_t total, largest; /* in fen: the valid bills less the refunds, and the largest bill */
+    bool has_offset;        /* a refund or a void, beside other rows */
 };
 
 /* Records the current row as a bill or refund during the survey, the first pass over all rows. */
 void table_note_bill(struct table_sheet *t, const struct table_bill *b);
-/* Pairs each refund with a bill, after the survey, and adds the bills' ids to `reversed`. */
-void table_pair_refunds(struct table_part *p, struct sw_intern *reversed);
-
-/* The bill that another one settles again. `id` is empty if there is none. */
-struct table_resettled {
-    struct sw_str id;
-    int64_t refund; /* the fen that are paid back, or 0 if no row says so */
-    bool is_void;
-};
-
-/* Returns the refunded or voided bill whose place the bill with this id seems to take. */
-struct table_resettled table_resettled_by(const struct table_sheet *t, const char *id);
-/* Checks whether table_resettled_by() returns the bill with this id for some other bill. */
-bool table_is_resettled(const struct table_sheet *t, const char *id);
-/* Frees the recorded bills and refunds. Accepts NULL. */
-void table_refunds_free(struct table_refunds *r);
-/* Checks whether the file has a bill with this id. *is_valid is set if one is not cancelled. */
-bool table_has_bill(const struct table_sheet *t, const char *id, bool *is_valid);
-/* Checks whether a refund pays back less than the valid bill of this file that it names. */
-bool table_is_partial_refund(const struct table_sheet *t, const struct table_bill *b);
-/* Returns the sum, in fen, of the file's bills that count for the person of the bill `id`. */
-int64_t table_person_total(const struct table_sheet *t, const char *id);
-/* Returns the id of the bill that the current row refunds, or an empty string if the file has none.
- */
-struct sw_str table_refunded_bill(const struct table_sheet *t);
+/* Checks whether a person has a bill with this id. *is_valid is set if one is not cancelled. */
+bool table_has_bill(struct table_sheet *t, const char *id, uint64_t person, bool *is_valid);
+/* Checks whether the table voids that bill, or has a refund that may be of it. */
+bool table_ends_bill(struct table_sheet *t, const char *id, uint64_t person);
+/* Returns what the survey has noted about a person. */
+struct table_person table_person_of(struct table_sheet *t, uint64_t person);
 
 /* ---- events of the register (register_table.c) -------------------------------------------- */
 /* Returns the name of a kind of register table, such as "households". */

@@ -117,6 +117,7 @@ void sw_service_evaluate_deferred(struct sw_service *p)
 void sw_service_rehearse(struct sw_service *p)
 {
     p->is_rehearsal = true;
+    sw_deletions_skip_waits(p->engine);
     p->conf.loop = NULL;
     /* The work that is under way, and the senders who wait for it, are the parent's. */
     p->with_writer = 0;

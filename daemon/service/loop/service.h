@@ -19,6 +19,7 @@
 #define LOOP_SERVICE_H
 
 #include "base/text/charset.h"
+#include "core/engine/feeds/statements.h"
 #include "service/store/snapshot.h"
 #include "service/store/writer.h"
 
@@ -106,7 +107,7 @@ struct sw_offer {
      * sw_service_note_row(). */
     bool is_row;
     struct sw_str memo; /* from sw_service_pseudonymise_row() for this row's body, or empty */
-    struct sw_table_match *table; /* the rest of that table (row_versions.h), or NULL */
+    struct sw_table_match *table; /* the rest of that table (statements.h), or NULL */
     struct sw_watcher *watcher;   /* may be NULL */
     /* more inputs follow at once, so the commit may wait for them */
     bool more;
@@ -235,6 +236,10 @@ enum sw_code sw_service_open(struct sw_service **out, const struct sw_service_co
  * then called when it is time to retry. Each feed can add a few events to every batch, however much
  * the other feeds send. */
 bool sw_service_push(struct sw_service *p, const struct sw_offer *offer);
+/* Lets some hundreds of the rows that wait for the end of their table or message take effect, as an
+ * act of `author`. `import` is the batch's import id, or empty. Returns true if none is left. */
+bool sw_service_end_batch(struct sw_service *p, enum sw_batch_kind which, struct sw_str author,
+                          struct sw_str import);
 /* Checks whether offers wait for a long message that has come over this sw_offer.connection. */
 bool sw_service_has_long_message(const struct sw_service *p, const void *connection);
 /* Records an input that the endpoint itself has rejected. It is counted, stored and answered like

@@ -1,5 +1,6 @@
 /* verify.c - checks a database's encrypted values, and whether the daemon could start from it. */
 #include "service/store/verify.h"
+#include "core/engine/feeds/statements.h"
 #include "query_internal.h"
 
 struct trial_start {
@@ -46,6 +47,7 @@ enum sw_code sw_query_verify(struct sw_query *q, struct sw_verification *v, stru
 
     v->can_start = sw_replay_county(&t.replay, NULL) == SW_OK;
     has_started = v->can_start && t.replay.engine != NULL;
+    v->wrong_records = has_started ? sw_rows_verify(t.replay.engine) : 0;
     sw_engine_free(t.replay.engine);
     sw_arena_free(&t.arena);
     if (has_started)

@@ -16,6 +16,7 @@ struct sw_verification {
     /* Afterwards: whether the daemon could start from the database, and if not, why. */
     bool can_start;
     struct sw_err why;
+    uint32_t wrong_records; /* those that differ from what their rows' statements give */
 };
 
 /* Decrypts every encrypted value, and loads the engine without a snapshot. Returns SW_EBAD if a

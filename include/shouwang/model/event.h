@@ -178,6 +178,7 @@ enum sw_doubt {
 struct sw_event {
     const struct sw_stream *stream;
     uint32_t subject; /* index of the household or area in the registry */
+    uint32_t person;  /* index of the person whom the subject names, or SW_NONE */
     bool is_area;
     /* True if the event is a row of an imported table. A second event with the same id then counts
      * as a harmless repeat only if its date is equal too. */

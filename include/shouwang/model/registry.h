@@ -7,6 +7,7 @@
 #ifndef SHOUWANG_MODEL_REGISTRY_H
 #define SHOUWANG_MODEL_REGISTRY_H
 
+#include <shouwang/base/mem.h>
 #include <shouwang/model/history.h>
 
 /* What the imported tables last said about a household or person. */
@@ -286,6 +287,12 @@ struct sw_full_list {
     uint32_t arrived;
 };
 
+/* A list whose changes are captured, so that its unchanged rows still hold. */
+struct sw_followed_list {
+    uint32_t name; /* a hash of its type's */
+    sw_day until;  /* the last day for which its sender's latest sign of life vouches */
+};
+
 struct sw_registry {
     /* The hashed ids of applied events that belong to no household or area, for detecting repeats.
      * Examples are changes to cadres, teams and absences, and the ends of batches. */
@@ -341,6 +348,7 @@ struct sw_registry {
     struct sw_full_list *full_list;
     size_t full_list_cap;
     uint32_t full_lists;
+    SW_ROWS(struct sw_followed_list) followed;
     /* the secret key with which event ids are hashed; it differs per database */
     struct sw_hash_key key;
     /* Set in rule tests. Events may then omit required fields, which read as unknown, and may have

@@ -383,6 +383,7 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
     sw_import_id(name, id);
     p->skipped_rows = 0;
     p->is_row = true;
+    p->table = &(struct sw_table_match){.round = SW_LAST_ROUND};
     while ((row = sw_table_next(t, &line, &text)) != SW_ROW_END) {
         if (row == SW_ROW_EVENT) {
             offer(p, SW_IN_EVENT, sw_import_mark(sw_buf_view(&text), id, &marked));
@@ -396,6 +397,11 @@ static void take_rows(struct play *p, struct sw_table *t, struct sw_str name)
         else if (!sw_str_has(sw_buf_view(&text), "\"registry.cadre\"")) /* its duty counts */
             p->rows[p->ack.kind]++;
     }
+    while (!sw_service_end_batch(p->service, SW_TABLE_BATCH, p->author, sw_str(id))) {}
+    sw_service_flush(p->service);
+    while (sw_service_pass_time(p->service)) {}
+    sw_table_match_free(p->table);
+    p->table = NULL;
     p->is_row = false;
     p->skipped_rows += (size_t)sw_table_facts(t)->skipped;
     list_refused_rows(p, t, refused.at, refused.n, id);

@@ -234,6 +234,7 @@ void offer(struct play *p, enum sw_input_kind kind, struct sw_str body)
                          .body = body,
                          .author = p->author,
                          .is_row = p->is_row,
+                         .table = p->table,
                          .more = p->in_batch};
     struct sw_buf respelt = {0};
 

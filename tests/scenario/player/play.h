@@ -76,6 +76,7 @@ struct play {
     struct sw_buf bad_rows;        /* its refused rows, one per line: "52: the reason" */
     size_t erased_rows;            /* those about erased people, whose cells are not kept */
     bool is_row;                   /* the inputs are made from the rows of a table */
+    struct sw_table_match *table;  /* that table, or NULL */
     struct sw_str author;          /* the sender of the inputs of an `as` line, else empty */
     size_t skipped_rows;           /* those of the last table that were skipped with a reason */
     struct sw_watcher *watcher;    /* watches the offers of a `register` line */

@@ -246,7 +246,7 @@ start_sink() { # starts a fake gateway on $sink_port that logs requests to $work
     : >"$work/sink.jsonl"
     "$build/tests/system/e2e/sink" "$work/sink.jsonl" >"$work/sink.port" 2>"$work/sink.log" &
     pids="$pids $!"
-    wait_for test -s "$work/sink.port"
+    wait_for test -s "$work/sink.port" || { echo "Bail out! the fake gateway has not started" && exit 1; }
     sink_port=$(cat "$work/sink.port")
 }
 sink_mode() { curl -fs "http://127.0.0.1:$sink_port/mode?name=$1&mode=$2" >/dev/null; }

@@ -131,6 +131,13 @@ check_waiting_work() {
         | select(.name == "self_paid").stated.amount] | unique')" "[70,230,777]" \
         "one refused row is retried, and one is corrected"
 
+    costs_after() { bills "$2" >"$1" && shouwang event import "$1" >>commands.log 2>&1 && costs H16; } # costs_after FILE ROW
+    last=$(costs H16)
+    is "$(($(costs_after 更正.csv "$(idno 16),2026-12-01,320,J1") - last)) $(($(costs_after 退费.csv "$(idno 16),2026-12-09,-50,J9") - last))" \
+        "200 150" "a stored bill is corrected, and then refunded"
+    retract 更正.csv
+    becomes $((last - 50)) "the correction is retracted" costs H16
+
     proposal=$(items review list --kind tuning | jq -c '{review}')
     log_in C6 13800138006
     command_as C6 review/approve "$proposal" >>commands.log

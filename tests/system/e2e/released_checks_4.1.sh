@@ -68,6 +68,28 @@ check_retracting_second_file_first() {
     becomes "0 0 0 0" "which can be retracted too" costs H{34..37}
 }
 
+# The functions of the county's own history send further rows by each route.
+check_old_bills() {
+    local log_position=2000
+    # shellcheck source=/dev/null
+    . <(sed -n '/^format_rows/,/^# Each prints rows/p' "$releases/county-4.1.sh")
+    {
+        by_file 结算20261215.csv B21,21,11-20,7000 R21,21,12-10,-100,S21 R23,23,12-03,-1000,B23 R24,24,12-03,-28000,B24,0
+        by_message hospital B25,25,11-20,7000 R25,25,12-10,-100,S25 R27,27,12-03,-1000,B27 R28,28,12-03,-28000,B28,0
+        by_capture u B29,29,11-20,7000 R29,29,12-10,-100,S29 R31,31,12-03,-1000,B31 R32,32,12-03,-28000,B32,0
+    } >>commands.log 2>&1
+    is "$(costs H21 H25 H29)" "7500 7500 7500" "on each route, an old bill is corrected and another is refunded"
+    is "$(costs H23 H27 H31)" "26600 26600 26600" "an old refund is corrected"
+    is "$(costs H24 H28 H32)" "28600 28600 28600" "and one is voided"
+    is "$(costs H22 H26 H30 H33)" "600 600 600 0" "the other old costs stay"
+    by_message hospital R33,33,12-03,-15000,B33,0 >>commands.log 2>&1
+    is "$(costs H33)" 15000 "a cost that 4.1 had wrong is right once its row comes again"
+    retract 结算20261215.csv
+    becomes "6600 23600 600" "retracting the new file restores the old costs" costs H21 H23 H24
+    retract 结算20261214.csv
+    becomes "25600 26600 27600 28600" "and retracting an old one undoes its changes and refunds" costs H{21..24}
+}
+
 # Ends the other ladder that would call the same person, who is not called twice in ten minutes.
 check_evacuation() {
     answer H53 C7 helped
@@ -92,6 +114,7 @@ check_waiting_work_of_4_1() {
     check_retracting_first_file_first
     check_evacuation
     check_ladder
+    check_old_bills
 }
 
 # Begins on the morning of 16 December, when every step of the ladders has been due.

@@ -4,21 +4,18 @@
  * event can affect many households, so it only makes them due. Ticks then evaluate a bounded number
  * each, and no single input takes long. */
 #include "base/text/i18n.h"
+#include "core/engine/apply/arrival.h"
 #include "core/engine/benefits/referrals.h"
 #include "core/engine/cases/changes/changes.h"
 #include "core/engine/cases/changes/corrections.h"
 #include "core/engine/evaluate/emergencies.h"
 #include "core/engine/evaluate/received.h"
-#include "core/engine/feeds/help.h"
 #include "core/engine/feeds/holds.h"
-#include "core/engine/feeds/row_versions.h"
-#include "core/engine/pipeline_internal.h"
+#include "core/engine/feeds/statements/store.h"
 #include "core/engine/replies/replies.h"
 #include "core/engine/state/change_reports.h"
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/model/events/imported.h"
-#include "core/model/register/unregistered.h"
-#include "core/model/schema/rights.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
 
@@ -26,18 +23,6 @@
  * Such a household is evaluated after every event, and never put off to the end of a commit, so its
  * decisions do not depend on how its events were grouped into commits. */
 enum { SHORT_HISTORY = 512 };
-
-/* One event on its way through sw_apply_event(). */
-struct arrival {
-    const struct sw_envelope *env;
-    struct sw_event event;
-    enum sw_verdict verdict;
-    bool is_new;             /* false if later statements leave this one nothing to say */
-    enum sw_removal removal; /* how the event takes earlier data away, if it does */
-    /* The type of the event that it retracts, if that is another type; otherwise NULL. */
-    const struct sw_stream *retracted;
-    struct sw_help_before help;
-};
 
 /* ---- parsing --------------------------------------------------------------------------------- */
 
@@ -80,22 +65,18 @@ static enum sw_verdict refuse_as_too_old(struct sw_engine *e, const struct sw_en
                      SW_STR_ARG(env->type), ev->stream->retention);
 }
 
-/* Reads and checks the event. Returns false, with a verdict, if it is not to be recorded now. */
-static bool parse(struct sw_engine *e, struct sw_str body, struct arrival *a)
+bool sw_arrival_read(struct sw_engine *e, struct arrival *a)
 {
     struct sw_event *ev = &a->event;
 
     read_event(e, a->env, ev);
     if ((e->ctx.why == SW_ACCEPTED || ev->missing.n > 0) && is_too_old(e, ev))
         a->verdict = refuse_as_too_old(e, a->env, ev);
-    else if (sw_row_note_sighting(e, a->env, ev))
-        a->verdict = SW_VERDICT_ACCEPTED;
-    else if (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, ev))
-        a->verdict = sw_pending_add(e, body, a->env, ev);
-    else if (e->ctx.why != SW_ACCEPTED)
-        a->verdict = SW_VERDICT_REJECTED;
-    else
+    else if (e->ctx.why == SW_ACCEPTED ||
+             (e->ctx.why == SW_REFUSED_UNKNOWN_SUBJECT && may_wait(e, ev)))
         return true;
+    else
+        a->verdict = SW_VERDICT_REJECTED;
     return false;
 }
 
@@ -151,29 +132,42 @@ static bool may_defer(const struct sw_engine *e, const struct sw_event *ev)
     return !sw_level_is_serious(e, sw_subject_of(e, ev->subject)->level);
 }
 
-/* Evaluates the household of an event that was just recorded. If the household's evaluation is put
- * off to the end of the commit, only notes the event for then. If the event retracted an event of
- * another type, `also` is that type; otherwise it is NULL. */
-static void follow_event(struct sw_engine *e, const struct sw_event *ev,
-                         const struct sw_stream *also, enum sw_removal gone)
+/* Adds an arrival to what a household is evaluated for. */
+static void note_arrival(struct sw_engine *e, struct sw_unevaluated *u, const struct arrival *a)
 {
-    struct sw_unevaluated alone = {.household = ev->subject};
-    struct sw_unevaluated *u = &alone;
+    const struct sw_event *ev = &a->event;
+    const struct sw_stream *also = a->retracted;
 
-    for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
-        if (e->pipeline->deferred.at[i].household == ev->subject && may_defer(e, ev))
-            u = &e->pipeline->deferred.at[i];
-    }
     u->event = u->n_streams == 0 ? ev->key : 0;
     u->happened = e->ctx.event_day;
     u->is_statement = e->ctx.is_statement;
-    u->removal = gone != REMOVAL_NONE ? gone : u->removal;
+    u->removal = a->removal != REMOVAL_NONE ? a->removal : u->removal;
     u->all_rules |= ev->stream->leaves || (also != NULL && (also->facts || also->leaves));
-    if (gone == REMOVAL_NONE)
+    if (a->removal == REMOVAL_NONE)
         sw_rules_add_all(&u->read_new, &e->rules->by_stream[ev->stream->id]);
     add_stream(u, ev->stream);
     if (also != NULL)
         add_stream(u, also);
+}
+
+/* Evaluates the household of some arrivals. If its evaluation is put off to the end of the commit,
+ * only notes them for then. */
+static void follow_arrivals(struct sw_engine *e, const struct arrival *all, size_t n)
+{
+    const struct sw_event *ev = &all->event;
+    struct sw_unevaluated alone = {.household = ev->subject};
+    struct sw_unevaluated *u = &alone;
+
+    for (const struct arrival *a = all; a < all + n; a++)
+        sw_case_follow_corrected_cost(e, &a->event);
+    if (sw_evaluation_waits_for_reload(e, all->env, ev->subject, all->has_returned))
+        return;
+    for (uint32_t i = 0; i < e->pipeline->deferred.n; i++) {
+        if (e->pipeline->deferred.at[i].household == ev->subject && may_defer(e, ev))
+            u = &e->pipeline->deferred.at[i];
+    }
+    for (const struct arrival *a = all; a < all + n; a++)
+        note_arrival(e, u, a);
     if (u == &alone && evaluate(e, u) &&
         sw_history_length(&e->registry.household[ev->subject].history) > SHORT_HISTORY)
         e->pipeline->evaluated = ev->subject;
@@ -225,74 +219,29 @@ static void follow_area_event(struct sw_engine *e, const struct arrival *a)
     spread(e);
 }
 
-/* Evaluates the rules that read the event, and updates the cases of the subjects that it affects.
- */
-static void score(struct sw_engine *e, const struct arrival *a)
-{
-    if (a->event.is_area) {
-        follow_area_event(e, a);
-    } else if (a->is_new) {
-        sw_case_follow_corrected_cost(e, &a->event);
-        follow_event(e, &a->event, a->retracted, a->removal);
-    }
-}
-
-/* ---- the office's records -------------------------------------------------------------------- */
-
-/* Records that the feed which sent the event is alive. Counts the event as a row of a batch only if
- * that feed is the usual one for the event's type: a clinic's bills, for example, say nothing about
- * the insurer's feed. An entry made on a page belongs to no batch. */
-static void credit_feed(struct sw_engine *e, const struct sw_envelope *env,
-                        const struct sw_event *ev)
-{
-    uint32_t feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
-
-    sw_feed_heard(e, feed);
-    if (sw_str_is(env->source, "pages"))
-        return;
-    sw_feed_note_resent(e, feed, env);
-    sw_delay_count(e, feed, env, ev);
-    sw_habit_count(e, feed, ev->stream);
-    if (feed == ev->stream->feed_number && sw_is_batch_row(env))
-        sw_batch_count(e, ev);
-}
-
-/* Enters a recorded event in the lists of imports and feeds. */
-static void keep_office_records(struct sw_engine *e, const struct sw_envelope *env,
-                                const struct sw_event *ev)
-{
-    sw_import_count(e, env);
-    sw_import_record(e, env, ev);
-    sw_row_note(e, env, ev);
-    sw_emergency_follow_event(e, env, ev);
-    credit_feed(e, env, ev);
-}
-
 /* Enters the visit or the help that an event reports on the household's case. */
 static void update_casework(struct sw_engine *e, const struct arrival *a)
 {
     if (a->event.is_area)
         return;
-    if (a->is_new) {
+    if (a->is_new && !a->has_returned) {
         sw_finding_follow_event(e, a->env, &a->event);
         sw_self_report_follow(e, &a->event);
     }
     sw_help_follow_event(e, &a->event, a->help);
 }
 
-/* ---- recording ------------------------------------------------------------------------------- */
-
-/* Withdraws the event that a household's reversal refers to, if that event is pending. If the
- * reversal has SW_NEEDS_ORIGINAL and the history lacks the original, sets SW_REFUSED_CONFLICT as
- * the acknowledgement's reason. */
-static void follow_reversal(struct sw_engine *e, const struct sw_envelope *env,
-                            const struct sw_event *ev)
+void sw_arrivals_evaluate(struct sw_engine *e, const struct arrival *all, size_t n)
 {
-    sw_pending_withdraw(e, env, ev->reverses);
-    if (sw_json_is_true(env->whole, SW_NEEDS_ORIGINAL) &&
-        !sw_history_has(&e->registry.household[ev->subject].history, ev->reverses))
-        e->ctx.why = SW_REFUSED_CONFLICT;
+    for (size_t i = 0; all->event.is_area && i < n; i++)
+        follow_area_event(e, &all[i]);
+    if (!all->event.is_area && all->is_new)
+        follow_arrivals(e, all, n);
+    for (size_t i = 0; i < n; i++)
+        update_casework(e, &all[i]);
 }
+
+/* ---- recording ------------------------------------------------------------------------------- */
 
 /* Updates what the register derives from a household's history, after an event that reports a death
  * or departure, or that retracts one of the type `also`. */
@@ -304,10 +253,10 @@ static void follow_register(struct sw_engine *e, const struct sw_event *ev,
         sw_follow_members(e, ev->subject);
 }
 
-/* Updates the earlier data that a recorded event retracts or replaces, and what follows from it. */
-static void update_earlier_data(struct sw_engine *e, struct sw_history *history, struct arrival *a)
+void sw_arrival_follow(struct sw_engine *e, struct arrival *a)
 {
     struct sw_event *ev = &a->event;
+    struct sw_history *history = sw_history_of(e, sw_event_subject(ev));
 
     a->retracted = sw_other_stream_retracted(e, ev, history);
     a->removal = ev->reverses != 0 ? REMOVAL_RETRACTED : REMOVAL_NONE;
@@ -324,26 +273,21 @@ static void update_earlier_data(struct sw_engine *e, struct sw_history *history,
     if (ev->is_area)
         return;
     if (ev->reverses != 0)
-        follow_reversal(e, a->env, ev);
+        sw_pending_withdraw(e, a->env, ev->reverses);
     sw_seen_add(e, ev->stream->id, ev->subject);
     sw_received_note_event(e, ev->subject, ev);
     follow_register(e, ev, a->retracted);
 }
 
-/* Adds the event to its subject's history. Returns false, with a verdict, if it is a repeat or is
- * refused. */
-static bool record(struct sw_engine *e, struct arrival *a)
+bool sw_arrival_store(struct sw_engine *e, struct arrival *a)
 {
     struct sw_event *ev = &a->event;
-    struct sw_history *history = sw_history_of(e, sw_event_subject(ev));
-    const struct sw_old_report old = sw_old_report_of(e, ev);
 
     if (!ev->is_area)
-        /* Prefetch the household's hits and level, which score() needs. */
+        /* Prefetch the household's hits and level, which its evaluation needs. */
         __builtin_prefetch(sw_subject_of(e, ev->subject));
-    ev->is_row = sw_str_starts(a->env->source, SW_STR(SW_TABLE_SOURCE));
-    a->help = sw_help_before_event(e, ev);
-    switch (sw_record_with_member(&e->registry, history, a->env, ev)) {
+    ev->is_row = sw_is_of_table(a->env);
+    switch (sw_import_add_event(e, sw_history_of(e, sw_event_subject(ev)), a->env, ev)) {
     case SW_RECORDED_REPEAT:
         sw_hold_event(e, a->env, ev->key);
         a->verdict = SW_VERDICT_DUPLICATE;
@@ -358,8 +302,26 @@ static bool record(struct sw_engine *e, struct arrival *a)
         return false;
     case SW_RECORDED: break;
     }
-    keep_office_records(e, a->env, ev);
-    update_earlier_data(e, history, a);
+    return true;
+}
+
+/* Adds the event to its subject's history, and enters it in the lists of imports and feeds. Returns
+ * false, with a verdict, if it is a repeat or is refused. */
+static bool record(struct sw_engine *e, struct arrival *a)
+{
+    const struct sw_event *ev = &a->event;
+    const struct sw_old_report old = sw_old_report_of(e, ev);
+
+    a->help = sw_help_before_event(e, ev);
+    if (!sw_arrival_store(e, a))
+        return false;
+    a->has_returned = ev->is_row && sw_list_entry_returns(e, a->env, ev);
+    sw_import_count(e, a->env);
+    sw_import_record(e, a->env, ev);
+    sw_row_note(e, a->env, ev, false);
+    sw_emergency_follow_event(e, a->env, ev);
+    sw_feed_credit(e, a->env, ev);
+    sw_arrival_follow(e, a);
     sw_audit_report(e, a->env, ev, &old);
     sw_reversal_report(e, sw_event_subject(ev), ev);
     return true;
@@ -371,14 +333,18 @@ enum sw_verdict sw_apply_event(struct sw_engine *e, struct sw_str body,
                                const struct sw_envelope *env)
 {
     const uint32_t unregistered = e->registry.unregistered;
-    struct arrival a;
+    struct arrival a = {.env = env};
 
-    a.env = env;
-    if (!parse(e, body, &a) || !record(e, &a))
+    if (!sw_arrival_read(e, &a))
+        return a.verdict;
+    if (e->ctx.replaying && sw_old_row_note_repeat(e, env, &a.event))
+        return SW_VERDICT_ACCEPTED;
+    if (a.event.missing.n > 0)
+        return sw_pending_add(e, body, env, &a.event);
+    if (!record(e, &a))
         return a.verdict;
     if (e->registry.unregistered > unregistered)
         sw_pending_retry_member(e, e->registry.person_id.count - 1);
-    score(e, &a);
-    update_casework(e, &a);
+    sw_arrivals_evaluate(e, &a, 1);
     return SW_VERDICT_ACCEPTED;
 }

@@ -4,11 +4,12 @@
  * other event is a department's report, and goes to apply.c. */
 #include "core/engine/apply/dispatch.h"
 #include "base/text/i18n.h"
+#include "core/engine/apply/arrival.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/evaluate/tasks.h"
 #include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/lifecycle/setup.h"
 #include "core/engine/notify/storms/storms.h"
 #include "core/engine/notify/tracking/tracking.h"
@@ -19,6 +20,7 @@
 #include "core/engine/review/tuning.h"
 #include "core/engine/review/uploads.h"
 #include "core/engine/state/change_reports.h"
+#include "core/engine/state/frame/payers.h"
 #include "core/model/events/row_change.h"
 #include <shouwang/base/json.h>
 #include <shouwang/base/mem.h>
@@ -49,6 +51,7 @@ static enum sw_verdict apply_heartbeat(struct sw_engine *e, const struct sw_enve
         return SW_VERDICT_DUPLICATE;
     sw_feed_heard(e, feed);
     sw_habit_count(e, feed, NULL);
+    sw_payers_renew(e, feed);
     return SW_VERDICT_ACCEPTED;
 }
 
@@ -199,8 +202,8 @@ static const struct handler {
     {TYPE(SW_PAGE), apply_audit, IS_PREFIX},
     {TYPE(SW_HEARTBEAT), apply_heartbeat, 0},
     {TYPE(SW_BATCH_CLOSED), apply_batch, 0},
-    {TYPE(SW_ROW_CHANGED), sw_capture_apply, 0},
     {TYPE(SW_TABLE_TRUNCATED), sw_truncation_apply, 0},
+    {TYPE(SW_ROW_CHANGED), sw_row_changed_apply, 0},
     {TYPE(SW_PENDING_DROP), sw_pending_drop, IS_ACT},
     {TYPE(SW_WARNING_UNMATCHED), sw_warning_apply, 0},
     {TYPE(SW_QUEUES_COUNTED), sw_outside_counts_apply, 0},
@@ -307,12 +310,8 @@ enum sw_verdict sw_cloudevent_apply(struct sw_engine *e, const struct sw_input *
         return SW_VERDICT_ACCEPTED;
     h = find_handler(env.type);
     sw_author_read(e, &env, h != NULL && (h->flags & (IS_DECISION | IS_ACT)) != 0);
-    if (h == NULL) {
-        verdict = sw_apply_event(e, in->body, &env);
-        if (verdict == SW_VERDICT_ACCEPTED)
-            sw_capture_note(e, &env);
-        return verdict;
-    }
+    if (h == NULL)
+        return (sw_is_statement(&env) ? sw_statement_apply : sw_apply_event)(e, in->body, &env);
     sw_before_change(e, SW_NONE);
     if (e->ctx.replaying && (h->flags & IS_DECISION) != 0)
         return record_id(e, &env);

@@ -12,7 +12,7 @@
 #include "core/engine/evaluate/evaluate.h"
 #include "core/engine/evaluate/reports.h"
 #include "core/model/events/event_order.h"
-#include "core/model/events/row_marks.h"
+#include "core/model/events/imported.h"
 #include "core/model/register/retraction.h"
 #include "core/model/schema/rights.h"
 

@@ -118,7 +118,16 @@ static bool is_apart(const struct sw_engine *e, const struct sw_stream *st)
     return st->replaces != SW_REPLACES_NONE && !e->rules->schema->feeds[st->feed_number].cumulative;
 }
 
-void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
+/* Checks whether an event is among the rows that a feed's batch declares. */
+static bool is_batch_row(const struct sw_envelope *env)
+{
+    return !sw_is_of_table(env) ||
+           (sw_json_get(env->whole, SW_SUBSCRIPTION) == NULL &&
+            sw_json_get(env->whole, SW_ROW_POSITION) == NULL &&
+            (env->data != NULL || !sw_json_is_true(env->whole, SW_ROW_VOID)));
+}
+
+static void count_row(struct sw_engine *e, const struct sw_event *ev)
 {
     struct sw_feed_watch *w = &e->feeds->watch[ev->stream->feed_number];
     int64_t fen;
@@ -131,6 +140,22 @@ void sw_batch_count(struct sw_engine *e, const struct sw_event *ev)
     w->sum += fen;
     if (fen > 0)
         e->feeds->amounts[ev->stream->id].seen[step_of(fen)]++;
+}
+
+/* An event is a row of a batch only if its feed is the usual one for its type: a clinic's bills say
+ * nothing about the insurer's feed. An entry made on a page belongs to no batch. */
+void sw_feed_credit(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
+{
+    const uint32_t feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
+
+    sw_feed_heard(e, feed);
+    if (sw_str_is(env->source, "pages"))
+        return;
+    sw_feed_note_resent(e, feed, env);
+    sw_delay_count(e, feed, env, ev);
+    sw_habit_count(e, feed, ev->stream);
+    if (feed == ev->stream->feed_number && is_batch_row(env))
+        count_row(e, ev);
 }
 
 /* ---- comparing a batch with earlier ones -------------------------------------------------- */

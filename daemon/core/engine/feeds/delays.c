@@ -24,8 +24,8 @@ void sw_delay_count(struct sw_engine *e, uint32_t feed, const struct sw_envelope
     const int32_t days = e->today > ev->day ? e->today - ev->day : 0;
 
     /* Corrections and the rows of full lists repeat old dates, however promptly they are sent. */
-    if (e->ctx.backfill || !env->has_time || ev->reverses != 0 ||
-        ev->stream->replaces != SW_REPLACES_NONE)
+    if (e->ctx.backfill || !env->has_time || env->reverses.n > 0 ||
+        sw_json_get(env->whole, SW_ROW_KEY) != NULL || ev->stream->replaces != SW_REPLACES_NONE)
         return;
     if (d->day != 0 && d->day != e->today) {
         d->median[d->n++ % DELAY_RING_SIZE] = median_of(d->seen);

@@ -95,12 +95,11 @@ const struct sw_feed_watch *sw_feed_get(const struct sw_engine *e, uint32_t feed
 /* Records that the feed has sent data today. That ends its trouble SW_FEED_SILENT, and rules that
  * were waiting for the feed are evaluated again. */
 void sw_feed_heard(struct sw_engine *e, uint32_t feed);
+/* Does that for the feed of a new event, and counts the event among its rows and delays. */
+void sw_feed_credit(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev);
 /* Stores the amount of an event in *fen: its first required money field, or else its first optional
  * one. Returns false if it has none or the value is unknown. */
 bool sw_event_amount(const struct sw_event *ev, int64_t *fen);
-/* Adds a new event, stored or pending, to the number of events and the sum of money that its feed
- * has sent since its last batch. */
-void sw_batch_count(struct sw_engine *e, const struct sw_event *ev);
 /* Handles a feed's report that a batch is complete: compares the declared totals with the events
  * that arrived and with earlier batches. If the batch covers the same period as the previous one,
  * the two are merged. Returns false if the report is a repeat. */
@@ -322,6 +321,15 @@ bool sw_import_is_staff_list(const struct sw_engine *e, const struct sw_import *
 /* Counts a new event, stored or pending, for the imported file that it came in. Returns the file's
  * index, or SW_NONE for an event without an import id. */
 uint32_t sw_import_count(struct sw_engine *e, const struct sw_envelope *env);
+/* Returns the import id of the file that an event came from, or 0 if it has none. */
+uint64_t sw_import_id_of(const struct sw_envelope *env);
+/* Returns the index of the file with this import id. The file is added, with events of this type,
+ * if it is new or its earlier import is retracted or complete. Returns SW_NONE for the id 0. */
+uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type);
+/* Adds an event to a history as sw_record_with_member() does. If it reverses one that is reversed
+ * already, notes that the retraction of either must not bring that one back. */
+enum sw_recorded sw_import_add_event(struct sw_engine *e, struct sw_history *history,
+                                     const struct sw_envelope *env, struct sw_event *ev);
 /* Counts an applied row of a register table for its file, and keeps `undo`, which may be NULL, for
  * a retraction. Does nothing for a row without an import id. */
 void sw_register_import_record(struct sw_engine *e, const struct sw_envelope *env,
@@ -365,6 +373,16 @@ void sw_warning_arrived(struct sw_engine *e, const struct sw_envelope *env,
 /* Applies SW_WARNING_UNMATCHED, which lists for review an update that fits no single hazard
  * warning. Refuses an unknown feed. */
 enum sw_verdict sw_warning_apply(struct sw_engine *e, const struct sw_envelope *env);
+
+/* ---- deletions.c -------------------------------------------------------------------------- */
+
+/* Checks whether a household's evaluation for the event `env` is put off, because the event is a
+ * captured delete or, with `has_returned`, only brings back what such a delete has taken. */
+bool sw_evaluation_waits_for_reload(struct sw_engine *e, const struct sw_envelope *env,
+                                    uint32_t household, bool has_returned);
+/* The handlers of SW_TIMER_DELETIONS. */
+sw_time sw_deletions_wanted(const struct sw_engine *e, uint32_t household);
+void sw_deletions_fire(struct sw_engine *e, uint32_t household);
 
 /* ---- the module's state, for the engine root (module.c) ----------------------------------- */
 

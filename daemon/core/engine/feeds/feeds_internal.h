@@ -7,7 +7,7 @@
 #include "core/engine/feeds/feeds.h"
 #include "core/engine/feeds/holds.h"
 #include "core/engine/feeds/retraction.h"
-#include "core/engine/feeds/row_versions_internal.h"
+#include "core/engine/feeds/statements/store.h"
 #include "core/engine/notify/notify.h"
 #include "core/engine/state/saving/old_values.h"
 
@@ -102,13 +102,19 @@ struct sw_retraction {
     /* how many elements of sw_imports.entry and .change are left; they are undone from the end */
     uint32_t entries, changes;
     uint32_t has_places; /* the event has SW_WITH_PLACES */
+    uint32_t derives;    /* it has SW_ROW_STATES, so rows are derived again instead of undone */
+    uint32_t deferred;   /* the next index into sw_row_store.deferred */
     uint32_t account;    /* its author, as an id in registry.texts */
 };
 
 /* The recently imported files, with the details that are needed to retract them. */
 struct sw_imports {
     SW_ROWS(struct sw_import) file; /* the imported files, the oldest first */
+    uint32_t expired;               /* how many earlier ones are no longer on record */
     SW_ROWS(struct sw_import_row) row;
+    /* The events that several others have reversed, and for each how many more than one. */
+    struct sw_intern reversed_again;
+    SW_ROWS(uint32_t) further_reversals;
     SW_ROWS(struct sw_import_list) list;
     SW_ROWS(struct sw_import_entry) entry; /* in order of arrival */
     /* one for each element of `entry` with ENTRY_CHANGED, in the same order */
@@ -127,6 +133,20 @@ struct sw_pending_index {
     uint32_t *newest; /* for each slot */
     uint32_t slots;
     SW_ROWS(uint32_t) older; /* for each event, the previous one in its slot */
+};
+
+/* The wait of one family's evaluation, in case its deleted rows return. `until` is 0 if it has
+ * none.
+ */
+struct sw_deletion {
+    sw_time since, until;
+};
+
+struct sw_deletions {
+    SW_ROWS(struct sw_deletion) family; /* indexed by household */
+    sw_time counted_since;
+    uint32_t counted; /* how many have begun to wait since then */
+    sw_time reloaded; /* when that number has last shown a reload */
 };
 
 struct sw_feeds {
@@ -149,7 +169,8 @@ struct sw_feeds {
     struct sw_history dropped;
 
     struct sw_imports imports;
-    struct sw_row_index rows;
+    struct sw_row_store rows;
+    struct sw_deletions deletions;
     /* These three are no facts, and so in no snapshot. */
     SW_ROWS(struct sw_new_hold) new_holds;
     struct sw_intern hold_texts;
@@ -210,6 +231,12 @@ bool sw_stream_can_raise_red(const struct sw_engine *e, uint32_t stream);
 /* Removes the pending events that came in the file with this import id, which is being retracted.
  * One that another file holds passes to that file. */
 void sw_pending_retract(struct sw_engine *e, struct sw_str import);
+/* Returns the newest pending event with this key, or NULL. */
+struct sw_pending_event *sw_pending_with_key(const struct sw_engine *e, uint64_t key);
+/* Makes a pending row count with these fen, or withdraws it. */
+void sw_pending_follow_row(struct sw_engine *e, uint64_t key, bool counts, int64_t fen);
+/* Removes a pending row that has no statements left. */
+void sw_pending_discard(struct sw_engine *e, uint64_t key);
 
 /* ---- pending_space.c ---------------------------------------------------------------------- */
 
@@ -249,11 +276,14 @@ void sw_persist_pending(struct sw_engine *e, const struct sw_pending_event *p, b
 
 /* ---- imports.c ------------------------------------------------------------------------------- */
 
-/* Returns the import id of the file that an event came from, or 0 if it has none. */
-uint64_t sw_import_id_of(const struct sw_envelope *env);
-/* Returns the index of the file with this import id. The file is added, with events of this type,
- * if it is new or its earlier import is retracted or complete. Returns SW_NONE for the id 0. */
-uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type);
+/* Returns the number, from 1 on, that the file with this import id has among all, or will have once
+ * it is opened. Returns 0 for the id 0. */
+uint32_t sw_import_serial(const struct sw_engine *e, uint64_t id);
+/* These two take such a number. */
+bool sw_import_is_retracted(const struct sw_engine *e, uint32_t serial);
+bool sw_import_can_be_retracted(const struct sw_engine *e, uint32_t serial);
+/* Returns the file that keeps a record of the one that is being retracted, or SW_NONE. */
+uint32_t sw_retraction_heir(struct sw_engine *e, uint64_t key);
 /* Counts a record that passes from the file that is being retracted to the file `heir`. `subject`
  * may be SW_NONE. */
 void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject);

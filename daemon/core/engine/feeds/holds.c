@@ -6,11 +6,14 @@
  *     {"type": "import.hold", "importid": …, "data": {"type": "registry", "holds": [
  *         {"facts": " area members_n", "keys": "kdhbfmpacoelkfhcbdnemoap…"}]}}
  *
- * A key is left out if the file has it already, or if no retraction could remove its record. */
+ * A key is left out if the file has it already. One that is no statement's is also left out if no
+ * retraction could remove its record. */
 #include "core/engine/feeds/feeds_internal.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/register/retraction.h"
 #include <stdlib.h>
+
+#define ROW "row "
 
 enum {
     KEY_LETTERS = SW_MATCH_SIZE - 1,
@@ -155,9 +158,21 @@ void sw_hold_pending(struct sw_engine *e, const struct sw_envelope *env,
     sw_hold_event(e, env, p->key);
 }
 
-void sw_hold_reversal(struct sw_engine *e, const struct sw_envelope *env, uint64_t key)
+/* The facts of a row's hold are its statement: "row", its table's time, and three flags. */
+void sw_hold_row(struct sw_engine *e, const struct sw_envelope *env, uint64_t key, sw_time now)
 {
-    note(e, env, env->type, sw_reversal_hold_key(key), SW_STR(""));
+    struct sw_feeds *m = e->feeds;
+    const struct sw_row_draft d = sw_draft_begin(e, env, now);
+    const struct sw_row_sender *by = &d.batch.by;
+    char facts[64];
+
+    snprintf(facts, sizeof(facts), ROW "%d%d%d %lld", by->is_dated, by->is_whole_day,
+             by->is_of_department, by->is_dated ? (long long)(d.at / 1000) : 0);
+    *SW_ADD(m->new_holds) =
+        (struct sw_new_hold){.import = sw_import_id_of(env),
+                             .key = key,
+                             .type = sw_intern_add(&m->hold_texts, env->type),
+                             .facts = sw_intern_add(&m->hold_texts, sw_str(facts))};
 }
 
 void sw_hold_list(struct sw_engine *e, const struct sw_envelope *env,
@@ -286,6 +301,23 @@ void sw_hold_add(struct sw_imports *m, uint32_t file, uint64_t key, struct sw_st
                                                sw_intern_add(&m->held_facts, facts)};
 }
 
+/* Adds the statement that a file repeats the version with this key. `facts` follow ROW. */
+static void state_again(struct sw_engine *e, uint32_t serial, uint64_t key, struct sw_str facts)
+{
+    const uint32_t version = sw_version_index(e, key);
+    struct sw_row_draft d = {.batch = {.by = {.source = serial, .file = serial}, .other = SW_NONE}};
+    int64_t seconds;
+
+    if (version == SW_NONE || sw_version_at(e, version)->newest == SW_NONE || facts.n < 5 ||
+        !sw_str_int(sw_str_sub(facts, 4, facts.n), &seconds))
+        return;
+    d.batch.by.is_dated = facts.p[0] == '1';
+    d.batch.by.is_whole_day = facts.p[1] == '1';
+    d.batch.by.is_of_department = facts.p[2] == '1';
+    d.at = d.batch.by.is_dated ? seconds * 1000 : e->now / (SW_SECOND / 1000);
+    sw_statement_add(e, version, &d);
+}
+
 enum sw_verdict sw_holds_apply(struct sw_engine *e, const struct sw_envelope *env)
 {
     const uint32_t file = sw_import_open(e, sw_import_id_of(env), sw_json_text(env->data, "type"));
@@ -294,11 +326,17 @@ enum sw_verdict sw_holds_apply(struct sw_engine *e, const struct sw_envelope *en
         return SW_VERDICT_DUPLICATE;
     for (const struct sw_json *g = sw_json_first(env->data, "holds"); g != NULL; g = g->next) {
         const struct sw_str keys = sw_json_text(g, "keys");
+        struct sw_str facts = sw_json_text(g, "facts");
+        const bool is_of_rows = sw_str_drop_front(&facts, ROW);
         uint64_t key;
 
         for (size_t at = 0; at < keys.n; at += KEY_LETTERS) {
-            if (sw_match_id_parse(sw_str_sub(keys, at, KEY_LETTERS), &key))
-                sw_hold_add(&e->feeds->imports, file, key, sw_json_text(g, "facts"));
+            if (!sw_match_id_parse(sw_str_sub(keys, at, KEY_LETTERS), &key))
+                continue;
+            if (is_of_rows)
+                state_again(e, e->feeds->imports.expired + file + 1, key, facts);
+            else
+                sw_hold_add(&e->feeds->imports, file, key, facts);
         }
     }
     return SW_VERDICT_ACCEPTED;

@@ -18,10 +18,8 @@ struct sw_row_undo;
 #define SW_WITH_PLACES "withplaces"
 
 /* Notes that the event `env` stands for the stored or pending event with this key. Like the next
- * three functions, it does nothing unless `env` came in a file, and changes no fact by itself. */
+ * two functions, it does nothing unless `env` came in a file, and changes no fact by itself. */
 void sw_hold_event(struct sw_engine *e, const struct sw_envelope *env, uint64_t key);
-/* Notes that `env` would have reversed the event with this key, which is reversed already. */
-void sw_hold_reversal(struct sw_engine *e, const struct sw_envelope *env, uint64_t key);
 /* Notes that `env` declares a full list, which another file may have declared before. */
 void sw_hold_list(struct sw_engine *e, const struct sw_envelope *env,
                   const struct sw_batch_report *declared);

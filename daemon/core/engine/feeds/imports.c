@@ -20,6 +20,7 @@
 #include "core/engine/state/saving/audit_trail.h"
 #include "core/model/events/list_shelf.h"
 #include "core/model/register/staff.h"
+#include "core/model/register/unregistered.h"
 #include <shouwang/base/json.h>
 
 enum {
@@ -114,7 +115,35 @@ static void expire(struct sw_engine *e)
     SHRINK(m->change);
     SHRINK(m->hold);
     m->file.n -= n;
+    m->expired += n;
     memmove(m->file.at, m->file.at + n, m->file.n * sizeof(*m->file.at));
+    sw_statements_compact(e);
+}
+
+static bool is_open(const struct sw_imports *m, uint32_t i)
+{
+    return i != SW_NONE && m->file.at[i].retracted == 0 && !m->file.at[i].is_complete;
+}
+
+uint32_t sw_import_serial(const struct sw_engine *e, uint64_t id)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const uint32_t i = find(m, id);
+
+    return id == 0 ? 0 : m->expired + (is_open(m, i) ? i : m->file.n) + 1;
+}
+
+bool sw_import_can_be_retracted(const struct sw_engine *e, uint32_t serial)
+{
+    return serial > e->feeds->imports.expired;
+}
+
+bool sw_import_is_retracted(const struct sw_engine *e, uint32_t serial)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+
+    return serial > m->expired && serial - m->expired <= m->file.n &&
+           m->file.at[serial - m->expired - 1].retracted != 0;
 }
 
 uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type)
@@ -122,7 +151,7 @@ uint32_t sw_import_open(struct sw_engine *e, uint64_t id, struct sw_str type)
     struct sw_imports *m = &e->feeds->imports;
     uint32_t i = find(m, id);
 
-    if (id == 0 || (i != SW_NONE && m->file.at[i].retracted == 0 && !m->file.at[i].is_complete))
+    if (id == 0 || is_open(m, i))
         return i;
     expire(e);
     *SW_ADD(m->file) = (struct sw_import){.id = id,
@@ -162,6 +191,23 @@ enum sw_verdict sw_import_begin(struct sw_engine *e, const struct sw_envelope *e
         }
     }
     return e->ctx.replaying ? SW_VERDICT_ACCEPTED : SW_VERDICT_DUPLICATE;
+}
+
+enum sw_recorded sw_import_add_event(struct sw_engine *e, struct sw_history *history,
+                                     const struct sw_envelope *env, struct sw_event *ev)
+{
+    struct sw_imports *m = &e->feeds->imports;
+    const enum sw_record_state target =
+        ev->reverses == 0 ? SW_RECORD_ABSENT : sw_history_state(history, ev->reverses, NULL);
+    const enum sw_recorded was = sw_record_with_member(&e->registry, history, env, ev);
+
+    if (was == SW_RECORDED &&
+        (target == SW_RECORD_REVERSED || target == SW_RECORD_REVERSED_AHEAD)) {
+        const uint32_t i = sw_intern_add(&m->reversed_again, BYTES_OF(ev->reverses));
+
+        ++*SW_ELEMENT(m->further_reversals, i);
+    }
+    return was;
 }
 
 void sw_import_record(struct sw_engine *e, const struct sw_envelope *env, const struct sw_event *ev)
@@ -345,6 +391,25 @@ void sw_retraction_keep(struct sw_engine *e, uint32_t heir, uint32_t subject)
     add_row(m, m->retraction.file, IMPORT_KEPT, subject, m->file.at[heir].id);
 }
 
+uint32_t sw_retraction_heir(struct sw_engine *e, uint64_t key)
+{
+    const struct sw_imports *m = &e->feeds->imports;
+    const uint32_t version = sw_version_index(e, key);
+    uint32_t heir = sw_heir_of(m, key);
+
+    if (heir != SW_NONE)
+        sw_old_row_hand_over(e, key, m->expired + heir + 1);
+    if (heir != SW_NONE || version == SW_NONE || m->retraction.derives == 0)
+        return heir;
+    EACH_STATEMENT(s, e, version) {
+        const uint32_t file = sw_statement_batch(e, s).by.file;
+
+        if (sw_import_can_be_retracted(e, file) && !sw_import_is_retracted(e, file))
+            heir = file - m->expired - 1;
+    }
+    return heir;
+}
+
 /* Passes the events and lists that other files hold to those files. A reversal or correction takes
  * with it what it did to the earlier event. */
 static void hand_over_events(struct sw_engine *e)
@@ -358,9 +423,10 @@ static void hand_over_events(struct sw_engine *e)
 
         if (row.file != m->retraction.file || row.effect != IMPORT_ADDED)
             continue;
-        heir = sw_heir_of(m, row.key);
-        if (heir == SW_NONE && reverses)
-            heir = sw_heir_of(m, sw_reversal_hold_key(m->row.at[i + 1].key));
+        heir = sw_retraction_heir(e, row.key);
+        if (heir == SW_NONE && reverses &&
+            (heir = sw_heir_of(m, sw_reversal_hold_key(m->row.at[i + 1].key))) != SW_NONE)
+            sw_old_row_hand_over(e, row.key, m->expired + heir + 1);
         if (heir == SW_NONE)
             continue;
         m->row.at[i].file = m->row.at[i + reverses].file = heir % IMPORTS_MAX;
@@ -423,17 +489,25 @@ void sw_retraction_audit(struct sw_engine *e, uint32_t subject, const struct sw_
         old);
 }
 
+/* Returns a household's facts for the audit trail, if records of this type can set any. */
+static struct sw_old_values old_facts_of(struct sw_engine *e, uint32_t subject,
+                                         const struct sw_stream *st)
+{
+    const struct sw_stream *facts = &e->rules->schema->streams[SW_FACTS];
+
+    return !sw_is_area(subject) && (st == facts || st->sets == facts)
+               ? sw_old_values_of(e, SW_EHOUSEHOLD, subject)
+               : SW_NO_OLD_VALUES;
+}
+
 static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
 {
     const struct sw_schema *s = e->rules->schema;
     uint32_t subject = holder_of(e, row);
     struct sw_history *h = sw_history_of(e, subject);
     uint32_t stream = sw_history_stream_of(h, row->key);
-    const bool may_set_facts =
-        stream != SW_NONE && !sw_is_area(subject) &&
-        (stream == SW_FACTS || s->streams[stream].sets == &s->streams[SW_FACTS]);
     const struct sw_old_values old =
-        may_set_facts ? sw_old_values_of(e, SW_EHOUSEHOLD, subject) : SW_NO_OLD_VALUES;
+        stream == SW_NONE ? SW_NO_OLD_VALUES : old_facts_of(e, subject, &s->streams[stream]);
 
     if (row->effect == IMPORT_ADDED)
         sw_history_retract(h, row->key);
@@ -446,17 +520,37 @@ static void undo_record(struct sw_engine *e, const struct sw_import_row *row)
     sw_retraction_audit(e, subject, &old);
 }
 
-/* Undoes one change, so that at most one version of a table's row counts afterwards. */
+/* Takes one of an event's reversals away. Returns true if another remains. */
+static bool stays_reversed(struct sw_imports *m, uint64_t key)
+{
+    const uint32_t i = sw_intern_find(&m->reversed_again, BYTES_OF(key));
+
+    if (i == SW_NONE || m->further_reversals.at[i] == 0)
+        return false;
+    m->further_reversals.at[i]--;
+    return true;
+}
+
+/* Undoes one change, unless it is a row's, which derive_rows() follows. A retraction of 4.0 or 4.1
+ * is replayed as it was carried out. */
 static void undo_row(struct sw_engine *e, struct sw_import_row row)
 {
-    struct sw_found_version earlier;
+    struct sw_imports *m = &e->feeds->imports;
+    const bool stays = row.effect == IMPORT_REVERSED && stays_reversed(m, row.key);
 
-    if (sw_version_release(e, row.key, row.effect == IMPORT_ADDED))
+    if (m->retraction.derives != 0) {
+        if (sw_version_index(e, row.key) != SW_NONE)
+            sw_retraction_reach(e, sw_present_holder(e, row.subject, row.key));
+        else if (!stays)
+            undo_record(e, &row);
+        return;
+    }
+    if (sw_old_row_release(e, row.key, row.effect == IMPORT_ADDED))
         undo_record(e, &row);
-    while (sw_version_take_overruled(e, row.key, &earlier))
-        undo_record(e, &(struct sw_import_row){.key = earlier.key & SW_KEY_MASK,
+    for (uint32_t i; (i = sw_old_row_take_overruled(e, row.key)) != SW_NONE;)
+        undo_record(e, &(struct sw_import_row){.key = sw_version_key(e, i) & SW_KEY_MASK,
                                                .effect = IMPORT_REVERSED,
-                                               .subject = earlier.holder});
+                                               .subject = sw_version_holder(e, i)});
 }
 
 /* Undoes a full list of a retracted file by putting the previous list in force again. That restores
@@ -523,13 +617,41 @@ static bool undo_events(struct sw_engine *e, uint32_t *budget)
     return true;
 }
 
+/* Derives the rows of the file that is being retracted again, and takes one from *budget for each.
+ * Returns false if the budget does not suffice. */
+static bool derive_rows(struct sw_engine *e, uint32_t *budget)
+{
+    struct sw_retraction *r = &e->feeds->imports.retraction;
+
+    if (r->derives == 0)
+        sw_old_rows_retracted(e);
+    for (uint32_t i; (i = sw_deferred_next(e, SW_ANY_BATCH, &r->deferred)) != SW_NONE; --*budget) {
+        struct sw_record_changes all;
+
+        if (*budget == 0)
+            return false;
+        all = sw_settle(e, i);
+        for (size_t k = 0; k < all.n; k++) {
+            const struct sw_record_change *c = &all.at[k];
+            const struct sw_old_values old = old_facts_of(e, c->holder, c->stream);
+
+            sw_record_change_apply(e, c);
+            if (!sw_is_area(c->holder))
+                sw_seen_add(e, c->stream->id, c->holder);
+            mark_changed(e, c->holder, c->stream);
+            sw_retraction_audit(e, c->holder, &old);
+        }
+    }
+    return true;
+}
+
 static void undo_slice(struct sw_engine *e, uint32_t budget)
 {
     struct sw_imports *m = &e->feeds->imports;
     uint32_t file = m->retraction.file;
 
     m->retraction.slices++;
-    if (!undo_events(e, &budget) || !sw_register_import_undo(e, budget))
+    if (!undo_events(e, &budget) || !derive_rows(e, &budget) || !sw_register_import_undo(e, budget))
         return;
     delete_details(e, file, file + 1, 0);
     if (m->retraction.has_places != 0)
@@ -633,6 +755,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
         .entries = m->entry.n,
         .changes = m->change.n,
         .has_places = sw_json_is_true(env->whole, SW_WITH_PLACES),
+        .derives = sw_json_is_true(env->whole, SW_ROW_STATES),
         .account = e->ctx.author.unix_account.n == 0
                        ? file->by
                        : sw_intern_add(&e->registry.texts, e->ctx.author.unix_account)};
@@ -640,6 +763,7 @@ enum sw_verdict sw_import_retract(struct sw_engine *e, const struct sw_envelope 
     hand_over_events(e);
     sw_register_import_hand_over(e);
     sw_pending_retract(e, sw_str_sub(env->subject, strlen("import/"), env->subject.n));
+    sw_versions_defer_retracted(e);
     report_retraction(e, file);
     undo_slice(e, UNDONE_PER_INPUT);
     return SW_VERDICT_ACCEPTED;

@@ -34,18 +34,10 @@ void sw_feeds_free(struct sw_feeds *m)
     free(m->new_holds.at);
     sw_intern_free(&m->hold_texts);
     sw_hold_filter_clear(&m->hold_filter);
-    sw_intern_free(&m->rows.keys);
-    sw_intern_free(&m->rows.sightings);
-    free(m->rows.versions.at);
-    sw_intern_free(&m->rows.subscriptions);
-    sw_intern_free(&m->rows.numbers);
-    free(m->rows.namesakes.at);
-    sw_intern_free(&m->rows.refunded);
-    free(m->rows.refunds.at);
-    sw_intern_free(&m->rows.amounts);
-    sw_intern_free(&m->rows.changed);
-    free(m->rows.last_changes.at);
-    sw_intern_free(&m->rows.fingerprints);
+    sw_intern_free(&m->imports.reversed_again);
+    free(m->imports.further_reversals.at);
+    sw_row_store_free(&m->rows);
+    free(m->deletions.family.at);
     free(m->warnings.at);
     free(m->watch);
     free(m->amounts);
@@ -109,18 +101,14 @@ void sw_feeds_walk(struct sw_walk *w, struct sw_feeds *m, const struct sw_schema
     sw_walk_intern(w, &m->imports.held_facts);
     WALK_ROWS(w, m->imports.place);
     WALK_FIELD(w, m->imports.retraction);
-    sw_walk_intern(w, &m->rows.keys);
-    sw_walk_intern(w, &m->rows.sightings);
-    WALK_ROWS(w, m->rows.versions);
-    sw_walk_intern(w, &m->rows.subscriptions);
-    sw_walk_intern(w, &m->rows.numbers);
-    WALK_ROWS(w, m->rows.namesakes);
-    sw_walk_intern(w, &m->rows.refunded);
-    WALK_ROWS(w, m->rows.refunds);
-    sw_walk_intern(w, &m->rows.amounts);
-    sw_walk_intern(w, &m->rows.changed);
-    WALK_ROWS(w, m->rows.last_changes);
-    sw_walk_intern(w, &m->rows.fingerprints);
+    WALK_FIELD(w, m->imports.expired);
+    sw_walk_intern(w, &m->imports.reversed_again);
+    WALK_ROWS(w, m->imports.further_reversals);
+    sw_row_store_walk(w, &m->rows);
+    WALK_ROWS(w, m->deletions.family);
+    WALK_FIELD(w, m->deletions.counted_since);
+    WALK_FIELD(w, m->deletions.counted);
+    WALK_FIELD(w, m->deletions.reloaded);
     WALK_ROWS(w, m->warnings);
 }
 
@@ -168,10 +156,7 @@ void sw_feeds_fold(uint64_t *digest, const struct sw_engine *e)
     }
     sw_fold_history(digest, &m->dropped);
     fold_imports(digest, &e->registry, &m->imports);
-    if (m->rows.versions.n > 0)
-        FOLD(digest, m->rows.versions.at, m->rows.versions.n);
-    if (m->rows.last_changes.n > 0)
-        FOLD(digest, m->rows.last_changes.at, m->rows.last_changes.n);
+    sw_row_store_fold(digest, &m->rows);
     if (m->warnings.n > 0)
         FOLD(digest, m->warnings.at, m->warnings.n);
 }

@@ -142,13 +142,12 @@ static const char *const doubts[SW_DOUBTS] = {
 };
 
 static void ask_the_county(struct sw_engine *e, struct sw_pending_event *p,
-                           const struct sw_envelope *env, const struct sw_event *ev)
+                           const struct sw_envelope *env, const struct sw_stream *st)
 {
-    const struct sw_stream *st = ev->stream;
     const struct sw_str name = SW_LABEL_OR_NAME(st);
 
-    if (e->ctx.replaying || e->ctx.backfill || ev->has_data == false ||
-        !sw_stream_can_raise_red(e, st->id) || is_decided(e, p))
+    if (e->ctx.replaying || e->ctx.backfill || !sw_stream_can_raise_red(e, st->id) ||
+        is_decided(e, p))
         return;
     p->task = hash_of(e, env->subject, env->type);
     e->feeds->pending_red++;
@@ -271,7 +270,6 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
 {
     uint64_t subject = hash_of(e, env->subject, SW_STR(""));
     struct sw_pending_event *p;
-    uint32_t feed;
 
     p = find(e, ev->key, subject);
     if (p != NULL && !says_same(e, p, env)) {
@@ -305,24 +303,66 @@ enum sw_verdict sw_pending_add(struct sw_engine *e, struct sw_str body,
     sw_event_amount(ev, &p->amount);
     note_missing(e, p, ev);
     e->feeds->pending_bytes += body.n;
+    if (sw_is_statement(env)) {
+        p->withdrawn = ev->has_data; /* until sw_pending_follow_row() says that it counts */
+        return SW_VERDICT_ACCEPTED;
+    }
     sw_import_count(e, env);
-    sw_row_note(e, env, ev);
-    feed = sw_feed_of_event(e->rules->schema, ev->stream, env->source);
-    sw_feed_heard(e, feed);
-    sw_feed_note_resent(e, feed, env);
-    sw_delay_count(e, feed, env, ev);
-    sw_habit_count(e, feed, ev->stream);
-    if (feed == ev->stream->feed_number && sw_is_batch_row(env))
-        sw_batch_count(e, ev);
+    sw_row_note(e, env, ev, false);
+    sw_feed_credit(e, env, ev);
     sw_full_list_row(e, ev);
     sw_reversal_report(e, SW_NONE, ev);
     withdraw(e, ev->reverses, subject);
     p->withdrawn = sw_json_get(env->whole, SW_IMPORT_ID) != NULL && has_reversal(e, p);
     if (!p->withdrawn) {
-        ask_the_county(e, p, env, ev);
+        if (ev->has_data)
+            ask_the_county(e, p, env, ev->stream);
         sw_emergency_report_event(e, env, OBSTACLE_PENDING);
     }
     return SW_VERDICT_ACCEPTED;
+}
+
+/* ---- rows --------------------------------------------------------------------------------- */
+
+struct sw_pending_event *sw_pending_with_key(const struct sw_engine *e, uint64_t key)
+{
+    for (uint32_t i = e->feeds->pending.n; i-- > 0;) {
+        if (e->feeds->pending.at[i].key == key)
+            return &e->feeds->pending.at[i];
+    }
+    return NULL;
+}
+
+void sw_pending_follow_row(struct sw_engine *e, uint64_t key, bool counts, int64_t fen)
+{
+    struct sw_pending_event *p = sw_pending_with_key(e, key);
+    const struct sw_stream *st;
+    struct sw_envelope env;
+
+    if (p == NULL)
+        return;
+    p->amount = fen > 0 ? fen : 0;
+    if (p->withdrawn != counts || !sw_pending_read(e, p, &env) ||
+        (st = sw_schema_stream(e->rules->schema, env.type)) == NULL)
+        return;
+    if (!counts) {
+        withdraw(e, key, p->subject);
+        sw_reversal_report(e, SW_NONE, &(struct sw_event){.stream = st, .reverses = key});
+        return;
+    }
+    p->withdrawn = false;
+    ask_the_county(e, p, &env, st);
+    sw_emergency_report_event(e, &env, OBSTACLE_PENDING);
+}
+
+void sw_pending_discard(struct sw_engine *e, uint64_t key)
+{
+    struct sw_pending_event *p = sw_pending_with_key(e, key);
+
+    if (p != NULL) {
+        discard(e, p);
+        close_gaps(e);
+    }
 }
 
 /* ---- applying and dropping events --------------------------------------------------------- */
@@ -346,6 +386,7 @@ struct retry {
     struct late *late;
     size_t n;
     enum sw_removal gone;
+    SW_ROWS(uint32_t) rows; /* the versions that have got their owner */
 };
 
 static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
@@ -355,6 +396,55 @@ static bool is_awaited(const struct retry *u, const struct sw_pending_event *p)
             return true;
     }
     return u->identity != 0 && u->identity == p->identity;
+}
+
+/* Gives a pending row to its person. Its record counts once settle_rows() has derived it again. */
+static bool take_row(struct sw_engine *e, struct retry *u, struct sw_pending_event *p,
+                     const struct sw_envelope *env, struct sw_event *ev)
+{
+    struct sw_history *history = &e->registry.household[ev->subject].history;
+    const uint32_t version = sw_version_index(e, p->key);
+    struct sw_row_draft d = {};
+
+    ev->key = p->key;
+    ev->reverses = 0;
+    if (ev->has_data && sw_import_add_event(e, history, env, ev) == SW_RECORDED_FULL) {
+        p->refused = SW_REFUSED_TOO_MANY;
+        return false;
+    }
+    sw_history_set_reversed(history, p->key, true);
+    sw_draft_describe(e, &d, env, ev);
+    sw_version_rehome(e, version, &d);
+    sw_version_at(e, version)->counts = false;
+    *SW_ADD(u->rows) = version;
+    sw_import_record(e, env, ev);
+    if (!ev->has_data)
+        return true;
+    sw_seen_add(e, ev->stream->id, ev->subject);
+    sw_received_note_event(e, ev->subject, ev);
+    if (!p->withdrawn)
+        sw_emergency_follow_event(e, env, ev);
+    u->late[u->n++] = (struct late){ev->subject, ev->stream, NULL, p->arrived, ev->day};
+    return true;
+}
+
+static void settle_rows(struct sw_engine *e, struct retry *u)
+{
+    for (uint32_t i = 0; i < u->rows.n; i++)
+        sw_version_defer(e, u->rows.at[i]);
+    for (uint32_t i = 0; i < u->rows.n; i++) {
+        const struct sw_record_changes all = sw_version_at(e, u->rows.at[i])->is_deferred
+                                                 ? sw_settle(e, u->rows.at[i])
+                                                 : (struct sw_record_changes){};
+
+        for (size_t k = 0; k < all.n; k++) {
+            sw_record_change_apply(e, &all.at[k]);
+            sw_follow_retraction(e, all.at[k].holder, all.at[k].stream);
+            if (all.at[k].removed != SW_NONE)
+                sw_due_today(e, all.at[k].holder, REMOVAL_RETRACTED);
+        }
+    }
+    free(u->rows.at);
 }
 
 /* Tries to add a pending event to its household's history. Returns true if the event is now in the
@@ -377,7 +467,9 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
         note_missing(e, p, &ev);
     if (why != SW_ACCEPTED)
         return false;
-    switch (sw_record_with_member(r, &r->household[ev.subject].history, &env, &ev)) {
+    if (sw_is_statement(&env))
+        return take_row(e, u, p, &env, &ev);
+    switch (sw_import_add_event(e, &r->household[ev.subject].history, &env, &ev)) {
     case SW_RECORDED_REPEAT:
     /* The history already has an event with this id: its source sent it again while this copy was
      * pending, or one account has claimed it. */
@@ -386,7 +478,7 @@ static bool take_effect(struct sw_engine *e, struct retry *u, struct sw_pending_
     case SW_RECORDED: break;
     }
     sw_import_record(e, &env, &ev);
-    sw_row_note(e, &env, &ev);
+    sw_row_note(e, &env, &ev, true);
     if (!p->withdrawn)
         sw_emergency_follow_event(e, &env, &ev);
     sw_seen_add(e, ev.stream->id, ev.subject);
@@ -434,6 +526,7 @@ static void retry_matching(struct sw_engine *e, struct retry *u)
             discard(e, p);
     }
     close_gaps(e);
+    settle_rows(e, u);
 }
 
 /* Adds a step to the household's open case that says when a formerly pending event arrived, why it
@@ -541,7 +634,7 @@ void sw_pending_retry_match(struct sw_engine *e, const struct sw_changed *change
  * Returns false if there is no such file. */
 static bool hand_over(struct sw_engine *e, struct sw_pending_event *p, struct sw_str import)
 {
-    const uint32_t heir = sw_heir_of(&e->feeds->imports, p->key);
+    const uint32_t heir = sw_retraction_heir(e, p->key);
     char *letters = memmem(p->body, p->n, import.p, import.n);
     char id[SW_MATCH_SIZE];
 
@@ -555,15 +648,18 @@ static bool hand_over(struct sw_engine *e, struct sw_pending_event *p, struct sw
 
 void sw_pending_retract(struct sw_engine *e, struct sw_str import)
 {
+    const bool derives = e->feeds->imports.retraction.derives != 0;
+
     for (uint32_t i = 0; i < e->feeds->pending.n; i++) {
         struct sw_pending_event *p = &e->feeds->pending.at[i];
         struct sw_pending_event *reversed = NULL;
         struct sw_envelope env;
 
         if (!sw_pending_read(e, p, &env) ||
-            !sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import) || hand_over(e, p, import))
+            !sw_str_eq(sw_json_text(env.whole, SW_IMPORT_ID), import) || hand_over(e, p, import) ||
+            (derives && sw_version_is_stated_elsewhere(e, p->key)))
             continue;
-        if (env.reverses.n > 0)
+        if (env.reverses.n > 0 && !(derives && sw_version_index(e, p->key) != SW_NONE))
             reversed = find(e, sw_event_key(&e->registry, env.source, env.reverses), p->subject);
         if (reversed != NULL)
             reversed->withdrawn = false;
@@ -595,6 +691,7 @@ enum sw_verdict sw_pending_drop(struct sw_engine *e, const struct sw_envelope *e
             break;
         }
         end_emergency(e, p);
+        sw_version_drop(e, p->key);
         discard(e, p);
     }
     close_gaps(e);

@@ -47,6 +47,7 @@ static void walk_registry(struct sw_walk *w, struct sw_registry *r)
     WALK_ARRAY(w, r->person_of_idno, r->idno.count, r->idno_cap);
     WALK_ARRAY(w, r->former_holder, r->idno.count, r->former_holder_cap);
     WALK_ARRAY(w, r->full_list, r->full_lists, r->full_list_cap);
+    WALK_ROWS(w, r->followed);
     WALK_FIELD(w, r->matches);
     WALK_ARRAY(w, r->match, r->matches, r->match_cap);
     for (uint32_t h = 0; h < r->household_id.count && r->household != NULL; h++)
@@ -254,6 +255,8 @@ uint64_t sw_engine_facts(const struct sw_engine *e)
     fold_persons(&digest, r);
     fold_people(&digest, r);
     FOLD(&digest, r->full_list, r->full_lists);
+    if (r->followed.n > 0)
+        FOLD(&digest, r->followed.at, r->followed.n);
     sw_fold_history(&digest, &r->keys);
     sw_fold_history(&digest, &r->erased);
     sw_replies_fold(&digest, e);

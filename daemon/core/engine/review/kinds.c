@@ -30,6 +30,7 @@
     KIND(dead_letter) \
     KIND(same_record) \
     KIND(changed_back) \
+    KIND(refund_included) \
     KIND(match) \
     KIND(pending) \
     KIND(refused_row) \

@@ -22,6 +22,7 @@ enum sw_timer_kind {
     SW_TIMER_FEEDS,
     SW_TIMER_PAUSES,
     SW_TIMER_LADDER,
+    SW_TIMER_DELETIONS,
     SW_TIMER_KINDS
 };
 

@@ -698,7 +698,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
     uint32_t person = SW_NONE;
     uint32_t member;
 
-    *out = (struct sw_event){.stream = sw_schema_stream(schema, in->type)};
+    *out = (struct sw_event){.stream = sw_schema_stream(schema, in->type), .person = SW_NONE};
     if (out->stream == NULL)
         return sw_refuse_type(schema, in->type, err);
     if (out->stream->of_engine && !registry->lenient) {
@@ -717,6 +717,7 @@ enum sw_refusal sw_event_read(struct sw_arena *arena, const struct sw_schema *sc
         return r;
     if (r == SW_ACCEPTED && !out->is_area)
         sw_history_prefetch(&registry->household[out->subject].history);
+    out->person = r == SW_ACCEPTED ? person : SW_NONE;
     out->key = sw_event_key(registry, in->source, in->id);
     out->reverses = in->reverses.n == 0 ? 0 : sw_event_key(registry, in->source, in->reverses);
     out->has_data = in->data != NULL || in->reverses.n == 0;

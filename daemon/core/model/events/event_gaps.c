@@ -38,20 +38,15 @@ static void put_others(struct sw_jw *w, const struct sw_json *object, const stru
     }
 }
 
-struct sw_str sw_event_fill_gaps(const struct sw_envelope *env, const struct sw_event *e,
-                                 const struct sw_history *h, uint64_t key, struct sw_arena *arena)
+struct sw_str sw_event_fill_gaps(const struct sw_envelope *env, const struct sw_event *old,
+                                 struct sw_arena *arena)
 {
-    const struct sw_stream *st = e->stream;
-    struct sw_value old[SW_FIELDS_MAX];
-    struct sw_cursor c = {.buffer = old, .stream = st->id, .need = UINT64_MAX};
-    struct sw_record_marks marks = {0};
+    const struct sw_stream *st = old->stream;
     struct sw_buf text = {0};
     struct sw_jw w = {.out = &text};
     bool has_gap = false;
 
-    sw_history_open(h, &c);
-    while (marks.key != key && sw_history_next_marked(st, &c, &marks)) {}
-    if (marks.key != key || env->data == NULL)
+    if (env->data == NULL)
         return SW_STR("");
     sw_jw_object(&w);
     put_others(&w, env->whole, env->data);
@@ -59,7 +54,7 @@ struct sw_str sw_event_fill_gaps(const struct sw_envelope *env, const struct sw_
     put_others(&w, env->data, NULL);
     for (uint32_t i = 0; i < st->n_fields; i++) {
         if (sw_json_get_str(env->data, st->fields[i].name) == NULL)
-            has_gap |= put_value(&w, &st->fields[i], old[i], arena);
+            has_gap |= put_value(&w, &st->fields[i], old->value[i], arena);
     }
     sw_jw_end(&w);
     sw_jw_end(&w);

@@ -3,11 +3,10 @@
 #define MODEL_EVENT_GAPS_H
 
 #include <shouwang/model/event.h>
-#include <shouwang/model/history.h>
 
 /* Returns the text of an event with data, in `arena`, with the values that it lacks taken from the
- * record in effect with this key. Returns an empty text if that record adds nothing. */
-struct sw_str sw_event_fill_gaps(const struct sw_envelope *env, const struct sw_event *e,
-                                 const struct sw_history *h, uint64_t key, struct sw_arena *arena);
+ * record `old`. Returns an empty text if that record adds nothing. */
+struct sw_str sw_event_fill_gaps(const struct sw_envelope *env, const struct sw_event *old,
+                                 struct sw_arena *arena);
 
 #endif

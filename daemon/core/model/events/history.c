@@ -590,6 +590,14 @@ void sw_history_unreverse(struct sw_history *h, uint64_t key)
         record[AT_LENGTH] &= (unsigned char)~DEAD;
 }
 
+void sw_history_set_reversed(struct sw_history *h, uint64_t key, bool is_reversed)
+{
+    unsigned char *record = sw_history_find(h, key);
+
+    if (record != NULL && (record[AT_STREAM] != NO_STREAM || sw_is_shelf(record)))
+        record[AT_LENGTH] = (unsigned char)((record[AT_LENGTH] & ~DEAD) | (is_reversed ? DEAD : 0));
+}
+
 enum sw_recorded sw_history_add(struct sw_history *h, const struct sw_event *e)
 {
     unsigned char record[RECORD_MAX];

@@ -21,6 +21,8 @@ bool sw_history_says(const struct sw_history *h, uint64_t key, const struct sw_e
  * `arena`. Returns false if there is none, or if a later statement has replaced it. */
 bool sw_history_read(const struct sw_history *h, uint64_t key, const struct sw_stream *st,
                      struct sw_arena *arena, struct sw_event *out);
+/* Marks the record with this key as reversed or not, if the history has it. */
+void sw_history_set_reversed(struct sw_history *h, uint64_t key, bool is_reversed);
 /* Reduces the record of `facts` with this key to the fields whose bits are set in `kept`. The
  * record keeps its place. Returns false if that changes no value. */
 bool sw_history_keep_facts(struct sw_history *h, const struct sw_stream *facts, uint64_t key,

@@ -13,8 +13,8 @@
 #define SW_MEMBER_IDNOS "personnumbers"
 /* The field of a household's row that gives a locally numbered household its national number. */
 #define SW_NATIONAL_ID "national_id"
-/* A boolean attribute of a reversal: the event that it reverses should have arrived before. If it
- * has not, the reversal is stored all the same, and is also listed with the refused rows. */
+/* A boolean attribute of a refund: its table does not have its bill. If that has not arrived
+ * before, the refund is stored all the same, and is also listed with the refused rows. */
 #define SW_NEEDS_ORIGINAL "needsoriginal"
 /* An attribute of a register row whose `time` is only that of its import: the earliest time at
  * which the table may have been drawn up. The row does not replace what others have stated since.
@@ -35,31 +35,28 @@
 #define SW_EDITED         "edited"
 #define SW_EXPORTED_TITLE "守望导出时间(勿删)"
 
-/* An attribute of a row's later versions and of their retractions: the id of its first version. */
+/* An attribute of the readable parts of a refused row: the id that its key gives. */
 #define SW_ROW_ID "rowid"
-/* A boolean attribute of a reversal: the row was voided, moved or deleted. Unlike a refunded row,
- * it counts again when a table lists it as valid. */
+/* A boolean attribute of those parts: the row's date is not among them. */
+#define SW_ROW_UNDATED "rowundated"
+/* How the subject of those parts begins for a row of the register. The entry's id follows. */
+#define SW_ENTRY_SUBJECT "entry/"
+/* A boolean attribute of a statement: its row is voided, moved or deleted. */
 #define SW_ROW_VOID "rowvoid"
-/* A boolean attribute of a row whose key a spreadsheet may have rounded. Other rows may have the
- * same key, so it corrects none. */
-#define SW_ROW_ROUNDED "rowrounded"
-/* A boolean attribute of a row whose layout has no key, so that its id changes with its content. */
+/* An attribute of a refund or a void: its amounts without their signs, in fen, as "total=900
+ * self_paid=250". */
+#define SW_ROW_AMOUNTS "rowamounts"
+/* A boolean attribute of a row whose key may not identify it: its layout has none, so that
+ * its id changes with its content, or a spreadsheet may have rounded it. */
 #define SW_ROW_KEYLESS "rowkeyless"
 /* An attribute of a file's row: when its table was drawn up. Midnight stands for the whole day. */
 #define SW_TABLE_TIME "tabletime"
-/* An attribute of the events of a subscription: a hash of its name. */
+/* An attribute of the events of a database: a hash of the name of the subscription, or of the table
+ * whose change was captured. */
 #define SW_SUBSCRIPTION "subscription"
-/* A boolean attribute of a subscribed row that another row of the same read refunds. */
-#define SW_ROW_REFUNDED "rowrefunded"
 /* A boolean attribute of a row. It is true if this person's rows in the same table or read
  * together reach the amount that schema.yaml sets with `large:`. */
 #define SW_ROW_LARGE "rowlarge"
-/* An attribute of a refund whose bill is not in its table: the whole yuan that it pays back. */
-#define SW_ROW_REFUND_YUAN "refundyuan"
-/* An attribute of a bill that may be the new settlement of the one in `reverses`. Its value says
- * how the same table ends that bill: "refund" or "void". sw_row_plan() decides whether it is one.
- */
-#define SW_ROW_RESETTLES "resettles"
 /* The first key of an object that gives the `id` of a subscribed row which cannot be read. */
 #define SW_ROW_UNREAD "unreadrow"
 

@@ -1,21 +1,35 @@
-/* row_change.h - the attributes of an event that stands for a captured change of a table's row, or
- * for a row of a department's own message.
- * Layer: model. Pure. */
+/* row_change.h - the attributes that make an event a statement about a row, and that order it among
+ * the others. Layer: model. Pure. */
 #ifndef MODEL_ROW_CHANGE_H
 #define MODEL_ROW_CHANGE_H
 
 #include <shouwang/base/date.h>
 
-/* An attribute: where the change stands among those of its row, as sw_position_format() writes it.
- */
+/* An attribute that says what an event states about a row: SW_STATES_RECORD, SW_STATES_REFUND, a
+ * person's answer, or the end of a batch. With SW_ROW_VOID, the record or refund is void. An event
+ * without it is from 4.0 or 4.1, or about a list. A retraction has it as a boolean. */
+#define SW_ROW_STATES "states"
+constexpr char SW_STATES_RECORD[] = "record";
+constexpr char SW_STATES_REFUND[] = "refund";
+constexpr char SW_STATES_BATCH_END[] = "end";
+/* A boolean attribute: other rows of its table or message may offset it, so it takes effect
+ * together with those, at the end of the batch. */
+#define SW_ROW_LINKED "rowlinked"
+/* An attribute that the entrance sets, with words about the row's batch: that it is a message
+ * although it has an import id, that a person has confirmed its preview, or that a similar row of
+ * an earlier table is the same record. */
+#define SW_ROW_BATCH "rowbatch"
+constexpr char SW_BATCH_MESSAGE[] = "message";
+constexpr char SW_BATCH_REVIEWED[] = "reviewed";
+constexpr char SW_BATCH_CORRECTS[] = "corrects";
+/* An attribute: where a captured change stands among those of its row, as sw_position_format()
+ * writes it. */
 #define SW_ROW_POSITION "rowposition"
-/* An attribute: the id that the row's key gives. */
+/* An attribute: the id that the row's key gives, if the event has another. */
 #define SW_ROW_KEY "rowkey"
-/* An attribute: the id that the row's key gave before this change, if that was another. */
-#define SW_ROW_FORMER_KEY "rowformerkey"
-/* The type of an event about a feed that has only the attributes of this file. As an input, it says
- * that the row with SW_ROW_KEY is deleted or cancelled. In the log, it stands for a change or a
- * message that has left the county's records as they were. */
+/* The type of an event about a feed. As an input, it says that the row with SW_ROW_KEY is deleted
+ * or cancelled, and it is logged as such if that row is unknown. It also ends a batch, and records
+ * a change that has left a list as it was. */
 #define SW_ROW_CHANGED "feed.row.changed"
 /* The type of an event about a feed: its captured table, which `table` in the data names, has been
  * emptied. That changes no record. */
@@ -28,14 +42,6 @@
 #define SW_ROW_ARRIVED  "rowarrived"
 /* Of a numbered one: how far its counter has got since it last began, if that is known. */
 #define SW_ROW_COUNTED "rowcounted"
-/* Of an SW_ROW_CHANGED event for a message that changes nothing: the id of its record's current
- * version. */
-#define SW_ROW_CURRENT "rowcurrent"
-/* Of such an event, if the message says what an earlier version said: that version's id. The event
- * that brings those contents back has it too. */
-#define SW_ROW_RETURNS_TO "rowreturnsto"
-/* A boolean beside it: that version has the message's amounts before its refunds are deducted. */
-#define SW_ROW_GROSS "rowgross"
 
 enum { SW_RESTART_MAX = 10 /* the highest number by which a restart of a counter is recognised */ };
 
@@ -47,6 +53,8 @@ static inline bool sw_sequence_is_far_below(int64_t low, int64_t high)
 
 /* The values of `before` and `after` that are no hashes. */
 enum { SW_IMAGE_UNKNOWN, SW_IMAGE_ABSENT };
+/* The `label` of a snapshot's row. All others are odd, or 0. */
+constexpr uint32_t SW_LABEL_SNAPSHOT = 2;
 
 /* What a message says about the order of a change. A member is 0 if the message does not give it.
  */
@@ -64,5 +72,14 @@ struct sw_position {
 void sw_position_format(const struct sw_position *p, char out[SW_POSITION_SIZE]);
 /* Parses the output of sw_position_format(). Returns false for any other text. */
 bool sw_position_parse(struct sw_str text, struct sw_position *out);
+/* Checks whether two positions are those of one change, if they come with the same contents. */
+bool sw_position_repeats(const struct sw_position *a, const struct sw_position *b);
+/* Checks whether a change that has come before can have been made again after its row's `last` one,
+ * as when a value goes back and forth within a second. */
+bool sw_position_may_recur(const struct sw_position *next, const struct sw_position *last);
+/* Checks whether a change that has not come before is newer than its row's `last` one.
+ * `has_existed` says whether any change so far has stated the row. */
+bool sw_position_follows(const struct sw_position *next, const struct sw_position *last,
+                         bool has_existed);
 
 #endif

@@ -54,6 +54,7 @@ void sw_registry_free(struct sw_registry *r)
     free(r->person_of_idno);
     free(r->former_holder);
     free(r->full_list);
+    free(r->followed.at);
     free(r->match);
     *r = (struct sw_registry){0};
 }

@@ -67,6 +67,10 @@ static enum sw_code check_contents(struct verification *v, struct sw_query *q, s
         on_damage(v, sw_arena_printf(&v->call->arena,
                                      _("the service could not start from this database: %s"),
                                      v->contents.why.text));
+    if (rc == SW_OK && v->contents.wrong_records > 0)
+        on_damage(v, sw_arena_printf(&v->call->arena,
+                                     _("%u records differ from what the departments have stated"),
+                                     v->contents.wrong_records));
     return rc;
 }
 

@@ -4,9 +4,10 @@
  * absent. */
 #include "office/feeds/uploads/absence.h"
 #include "base/text/scan.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/state/state.h"
 #include "core/model/events/imported.h"
+#include "core/model/events/row_change.h"
 #include <stdlib.h>
 
 enum {
@@ -75,7 +76,9 @@ struct sw_str sw_absence_note(struct sw_absence_search *s, struct sw_service *se
     if (sw_rfc3339_parse(id_after(event, "\"time\":\""), &time) && time < s->oldest)
         s->oldest = time;
     sw_intern_add(&s->listed, bytes_of(&key));
-    if (reverses.n > 0) { /* a voided or refunded row is not absent as well */
+    /* A voided bill is not absent as well. */
+    if (reverses.n > 0 &&
+        sw_str_eq(id_after(event, "\"" SW_ROW_STATES "\":\""), sw_str(SW_STATES_RECORD))) {
         const uint64_t reversed = key_of(service, s->source, reverses, arena);
 
         sw_intern_add(&s->listed, bytes_of(&reversed));
@@ -121,11 +124,11 @@ bool sw_absence_continue(struct sw_absence_search *s, const struct sw_engine *e)
     const uint32_t subscription = sw_subscription_number(e, s->source, sw_str(s->id));
     const uint32_t from = s->searched;
 
-    for (; s->searched < sw_sighting_count(e) && s->searched < from + STEP; s->searched++) {
+    for (; s->searched < sw_version_count(e) && s->searched < from + STEP; s->searched++) {
         struct sw_subscribed_row row;
 
         if (!sw_subscribed_row_at(e, subscription, s->searched, &row) ||
-            sw_intern_find(&s->listed, bytes_of(&row.row)) != SW_NONE)
+            sw_intern_find(&s->listed, bytes_of(&row.id)) != SW_NONE)
             continue;
         if (lacks_again(s, row.version,
                         row.day >= s->since && s->keyless <= 0 && has_rows_before(s, e, row.day)))

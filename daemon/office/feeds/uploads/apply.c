@@ -2,7 +2,7 @@
  * and counts what becomes of each row. The sender's rights are checked here and in the service,
  * never in the parser. */
 #include "base/os/clock.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
 #include "core/model/register/staff.h"
@@ -403,6 +403,19 @@ static bool offer_change(struct sw_apply *a)
     return true;
 }
 
+/* Takes one step in letting the rows that offset each other take effect. Returns true if none is
+ * left.
+ */
+static bool end_table(struct sw_apply *a)
+{
+    const bool is_read = sw_upload_is_read(a->job);
+
+    return sw_service_end_batch(a->all->service,
+                                a->has_messages ? SW_MESSAGE_BATCH : SW_TABLE_BATCH,
+                                is_read ? a->job->sender : a->job->author,
+                                is_read ? SW_STR("") : sw_json_text(a->summary, "import"));
+}
+
 /* Takes one step in applying a read's changes and retracting the rows that it lacks. Returns false
  * if it has to wait. A read closes no batch, because that would count as a sign of life from its
  * feed. */
@@ -423,13 +436,15 @@ static bool finish_read(struct sw_apply *a)
     if (a->changes_done < a->changes.n)
         return offer_change(a);
     if (a->retractions == a->absence.absent.n) {
+        if (!end_table(a))
+            return true;
         a->job->missing = a->absence.missing;
         a->job->missing_keys = sw_buf_move(&a->absence.missing_keys, &a->job->arena);
         a->has_queued_closing = true;
         return true;
     }
-    o.body =
-        sw_row_retraction(e, a->absence.source, a->absence.absent.at[a->retractions], &a->scratch);
+    o.body = sw_row_absence(e, a->absence.source, sw_str(a->absence.id),
+                            a->absence.absent.at[a->retractions], &a->scratch);
     is_taken = o.body.n == 0 || submit(a, &o);
     a->retractions += is_taken;
     a->job->retracted += is_taken;
@@ -459,6 +474,8 @@ static bool refill(struct sw_apply *a)
         return offer_postponed(a);
     if (sw_upload_is_read(a->job) && !a->has_queued_closing)
         return finish_read(a);
+    if (!a->has_queued_closing && !end_table(a))
+        return true;
     if (a->unanswered > 0 || a->has_queued_closing)
         return false;
     a->has_queued_closing = true;

@@ -3,6 +3,7 @@
  * gone becomes an SW_ROW_CHANGED event, for which its key is enough. */
 #include "base/text/i18n.h"
 #include "core/model/events/cloudevent.h"
+#include "core/model/events/import_id.h"
 #include "core/model/events/imported.h"
 #include "messages_internal.h"
 #include <shouwang/model/event.h>
@@ -12,6 +13,8 @@ struct conversion {
     const struct message_capture *of;
     struct sw_arena *arena;
     char position[SW_POSITION_SIZE];
+    char table[SW_MATCH_SIZE]; /* see SW_SUBSCRIPTION */
+    bool has_new_key;
     struct sw_feed_rows *out;
 };
 
@@ -24,6 +27,8 @@ static struct sw_str feed_event(const struct sw_layout *l, const char *type, str
     sw_cloudevent_begin(&w, sw_str(type),
                         sw_arena_printf(arena, SW_TABLE_SOURCE "%.*s", SW_STR_ARG(l->feed)),
                         sw_str(type), sw_arena_printf(arena, "feed/%.*s", SW_STR_ARG(l->feed)));
+    if (strcmp(type, SW_ROW_CHANGED) == 0 && l->stream->replaces == SW_REPLACES_NONE)
+        sw_jw_member(&w, SW_ROW_STATES, sw_str(SW_STATES_RECORD));
     sw_cloudevent_end(&w);
     return sw_buf_move(&text, arena);
 }
@@ -36,8 +41,7 @@ static struct sw_str with(struct sw_str event, const char *name, const char *val
 }
 
 /* Adds the rows to the results as those of the change. Returns false if one is refused. */
-static bool take(struct conversion *v, struct sw_feed_rows *rows, const char *key,
-                 const char *former_key)
+static bool take(struct conversion *v, struct sw_feed_rows *rows, const char *key)
 {
     bool is_read = true;
 
@@ -45,10 +49,13 @@ static bool take(struct conversion *v, struct sw_feed_rows *rows, const char *ke
         is_read &= row->why.n == 0;
         if (row->why.n > 0 || key == NULL)
             continue;
-        row->event = with(with(row->event, SW_ROW_KEY, key, v->arena), SW_ROW_POSITION, v->position,
-                          v->arena);
-        if (former_key != NULL)
-            row->event = with(row->event, SW_ROW_FORMER_KEY, former_key, v->arena);
+        if (v->of->layout->stream->replaces != SW_REPLACES_NONE)
+            row->event = with(row->event, SW_ROW_KEY, key, v->arena);
+        /* The family must never have a bill under both of its keys, or under neither. */
+        row->event = sw_arena_printf(
+            v->arena, "%.*s,\"" SW_ROW_POSITION "\":\"%s\",\"" SW_SUBSCRIPTION "\":\"%s\"%s}",
+            (int)row->event.n - 1, row->event.p, v->position, v->table,
+            v->has_new_key ? ",\"" SW_ROW_LINKED "\":true" : "");
     }
     sw_feed_rows_append(v->out, rows);
     return is_read;
@@ -58,6 +65,8 @@ static bool take(struct conversion *v, struct sw_feed_rows *rows, const char *ke
 static void add_deletion(struct conversion *v, const struct cdc_change *c, struct message_row row,
                          const char *key)
 {
+    const struct sw_layout *l = v->of->layout;
+    const struct sw_str event = feed_event(l, SW_ROW_CHANGED, v->arena);
     struct sw_position at = c->at;
     struct sw_feed_rows rows = {0};
 
@@ -66,9 +75,12 @@ static void add_deletion(struct conversion *v, const struct cdc_change *c, struc
     if (row.json != NULL)
         message_sheet_delete(v->of->sheet, &row, v->of->now, v->arena, &rows);
     if (rows.first == NULL)
-        message_add_row(v->of->layout, feed_event(v->of->layout, SW_ROW_CHANGED, v->arena),
+        message_add_row(l,
+                        l->stream->replaces == SW_REPLACES_NONE
+                            ? with(event, SW_ROW_KEY, key, v->arena)
+                            : event,
                         SW_STR(""), v->arena, &rows);
-    take(v, &rows, key, NULL);
+    take(v, &rows, key);
 }
 
 static void refuse_keyless(struct conversion *v)
@@ -112,7 +124,8 @@ static void convert(struct conversion *v, const struct cdc_change *c, bool is_un
     if (former != NULL && key != NULL && strcmp(former, key) == 0)
         former = NULL;
     sw_position_format(&c->at, v->position);
-    if (!take(v, &rows, key, former))
+    v->has_new_key = former != NULL;
+    if (!take(v, &rows, key))
         return;
     if (former != NULL)
         add_deletion(v, c, before, former);
@@ -160,8 +173,13 @@ void message_changes_convert(const struct message_capture *of, const struct cdc_
             add_truncation(&v, c);
     }
     for (const struct cdc_change *c = m->first; c != NULL; c = c->next) {
-        if (is_of_table(c, &of->layout->messages, arena))
-            convert(&v, c, m->is_untyped);
+        if (!is_of_table(c, &of->layout->messages, arena))
+            continue;
+        v.has_new_key = false;
+        sw_import_id(sw_arena_printf(arena, "%.*s.%.*s.%.*s", SW_STR_ARG(c->database),
+                                     SW_STR_ARG(c->schema), SW_STR_ARG(c->table)),
+                     v.table);
+        convert(&v, c, m->is_untyped);
     }
 }
 

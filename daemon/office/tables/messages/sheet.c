@@ -46,8 +46,7 @@ struct message_sheet *message_sheet_new(const struct sw_layout *l)
     struct message_sheet *s = sw_calloc(1, sizeof(*s));
     struct table_sheet *t = &s->table;
 
-    s->file.request = (struct sw_table_request){
-        .schema = l->schema, .puts_reversed_last = true, .is_message = true};
+    s->file.request = (struct sw_table_request){.schema = l->schema, .is_message = true};
     *SW_ADD(s->file.sheets) = t;
     s->file.current =
         s->file.sheets.n; /* sw_table_next() is to return only what is converted here */
@@ -423,7 +422,7 @@ static void convert(struct message_sheet *s, const struct message_row *row, stru
     out->last->is_too_large = is_too_large;
 }
 
-/* Pairs the refunds and bills among the rows. */
+/* Notes the refunds and bills among the rows. */
 static void survey(struct message_sheet *s, struct message_rows rows)
 {
     struct table_sheet *t = &s->table;
@@ -435,7 +434,6 @@ static void survey(struct message_sheet *s, struct message_rows rows)
             table_meets(t, t->layout->skip, t->layout->n_skip) == NULL)
             table_survey_event(t);
     }
-    table_pair_refunds(&s->part, &s->file.reversed);
 }
 
 /* Does the same for the current row if it is the only one, and not the usual plain report. */
@@ -465,7 +463,6 @@ static void begin(struct message_sheet *s, struct message_rows rows, sw_time now
     struct table_sheet *t = &s->table;
 
     table_part_clear(&s->part);
-    sw_intern_free(&s->file.reversed);
     sw_arena_reset(&s->file.arena);
     sw_arena_reset(&t->row_arena);
     memset(s->searched, 0, t->width * sizeof(*s->searched));

@@ -161,16 +161,6 @@ void table_emit_reversible(struct table_sheet *t, struct sw_str id)
         table_emit(t, true);
 }
 
-void table_emit_refund(struct table_sheet *t, const char *bill, bool is_of_row)
-{
-    if (table_is_resettled(t, bill))
-        *SW_ADD(t->file->late_refunds) =
-            (struct table_result){SW_ROW_EVENT, is_of_row ? t->base + t->row.line : 0,
-                                  sw_buf_move(&t->file->text, &t->file->arena)};
-    else
-        table_emit(t, is_of_row);
-}
-
 void table_skip(struct table_sheet *t, const struct sw_layout_condition *condition, const char *why)
 {
     size_t i = 0;
@@ -296,10 +286,6 @@ enum sw_row sw_table_next(struct sw_table *t, uint32_t *line, struct sw_buf *tex
         t->next_result = t->results.n = 0;
         if (advance(t))
             continue;
-        if (t->late_refunds.n > 0) {
-            *SW_ADD(t->results) = t->late_refunds.at[--t->late_refunds.n];
-            continue;
-        }
         if (t->postponed.n == 0)
             return SW_ROW_END;
         /* Take the last first, because it may be a correction that reverses an earlier one. */

@@ -51,8 +51,8 @@ struct sw_table_request {
     sw_time as_of;
     sw_time now;   /* the time of rows that have none, unless `as_of` is set */
     bool backfill; /* a register row's time is also given as the time at which it was recorded */
-    /* A row that another row reverses comes after all others. It is then stored as reversed, and
-     * never raises an alert. */
+    /* In a table of events, one that another reverses comes after all others. It is then stored as
+     * reversed, and never raises an alert. */
     bool puts_reversed_last;
     /* The file is a read of a subscription, which needs SW_ROW_REFUNDED and SW_ROW_UNREAD. */
     bool is_subscribed;

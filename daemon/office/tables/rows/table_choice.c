@@ -526,8 +526,6 @@ enum sw_code sw_table_choose(struct sw_table **out, const struct sw_table_reques
         blame_charset(t, err);
     for (size_t i = 0; rc == SW_OK && i < t->sheets.n; i++)
         rc = table_needs_survey(t->sheets.at[i]) ? survey(t->sheets.at[i], err) : SW_OK;
-    for (size_t i = 0; rc == SW_OK && i < t->parts.n; i++)
-        table_pair_refunds(t->parts.at[i], &t->reversed);
     if (rc == SW_OK)
         rc = sw_table_status(t, err);
     *out = rc == SW_OK ? t : NULL;
@@ -542,7 +540,6 @@ void table_part_clear(struct table_part *p)
     free(p->groups);
     sw_intern_free(&p->names);
     sw_intern_free(&p->places);
-    table_refunds_free(p->refunds);
     *p = (struct table_part){0};
 }
 
@@ -557,7 +554,6 @@ void table_file_clear(struct sw_table *t)
     sw_intern_free(&t->titles);
     sw_intern_free(&t->subject_titles);
     free(t->results.at);
-    free(t->late_refunds.at);
     free(t->postponed.at);
     sw_intern_free(&t->reversed);
     sw_buf_free(&t->why);

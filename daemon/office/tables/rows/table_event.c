@@ -12,7 +12,8 @@
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/event_order.h"
 #include "core/model/events/imported.h"
-#include "office/tables/rows/table_refund.h"
+#include "core/model/events/row_change.h"
+#include "office/tables/table_internal.h"
 #include <shouwang/base/hash.h>
 #include <shouwang/base/pseudonym.h>
 #include <shouwang/model/replace.h>
@@ -29,7 +30,7 @@ struct row {
     enum table_benefit benefit;
     bool is_partial;              /* the event has the readable parts of a refused row */
     bool is_ending;               /* see SW_ENDS_ENTRY */
-    bool is_void, is_key_rounded; /* see SW_ROW_VOID and SW_ROW_ROUNDED */
+    bool is_void, is_key_rounded; /* see SW_ROW_VOID and SW_ROW_KEYLESS */
     char time[SW_RFC3339_SIZE], recorded[SW_RFC3339_SIZE];
     /* when the row's event happened, and when the table was drawn up; needed for event types with
      * `replaces:` in the schema */
@@ -38,9 +39,10 @@ struct row {
     char resettles[TABLE_ID_SIZE]; /* the bill that a row with positive amounts names */
     uint64_t person;               /* a hash of whom the row is about */
     struct sw_str amounts;         /* see SW_ROW_AMOUNTS */
-    enum sw_refund_kind refund;
-    char refund_id[TABLE_ID_SIZE], refund_number[TABLE_ID_SIZE];
-    struct sw_buf *why; /* collects the reasons for refusal, separated by semicolons */
+    bool is_refund;                /* it pays back the bill in `reverses`, or an unnamed one */
+    bool lacks_bill;               /* see SW_NEEDS_ORIGINAL */
+    char refund_id[TABLE_ID_SIZE]; /* differs for refunds that differ in key or time */
+    struct sw_buf *why;            /* collects the reasons for refusal, separated by semicolons */
 };
 
 /* ---- subject and time --------------------------------------------------------------------- */
@@ -369,12 +371,6 @@ static void read_key(struct row *r)
 
 /* ---- retractions -------------------------------------------------------------------------- */
 
-/* Returns the name of the bill that the row's person has under this id. */
-static const char *bill_name(const struct row *r, const char *id)
-{
-    return table_bill_name(r->t, id, r->person);
-}
-
 /* Reads the cell in which a row may name the key of an earlier row that it retracts (the layout's
  * `reverses:` column), and stores that earlier row's event id in r->reverses. */
 static void read_reverses(struct row *r)
@@ -390,7 +386,7 @@ static void read_reverses(struct row *r)
     sw_buf_free(&key);
 }
 
-/* Stores in *b the hash of the row's subject and amounts, and whether the row is a refund: some
+/* Stores in *b the hash of the row's subject, its amount, and whether the row is a refund: some
  * amount is negative and none is positive. Adds no reason for refusal. */
 static void read_amounts(struct row *r, struct table_bill *b)
 {
@@ -418,93 +414,63 @@ static void read_amounts(struct row *r, struct table_bill *b)
         b->is_charge |= r->l->has_refunds && fen > 0;
         b->is_refund |= r->l->has_refunds && fen < 0;
         fen = fen < 0 ? -fen : fen;
-        sw_buf_put(&all, &fen, sizeof(fen));
         if (fen > 0)
             sw_buf_printf(&amounts, "%s%.*s=%lld", amounts.n > 0 ? " " : "",
                           SW_STR_ARG(c->field->name), (long long)fen);
     }
     r->amounts = sw_buf_move(&amounts, &r->t->row_arena);
     b->is_refund &= !is_positive;
-    b->amounts = sw_siphash((struct sw_hash_key){5, 6}, all.p, all.n);
     r->why->n = reasons;
     sw_buf_free(&all);
 }
 
-/* Checks whether the row names an earlier one, and has another key than that. */
-static bool names_another_row(const struct row *r)
-{
-    struct row unnamed = *r;
-
-    if (r->reverses[0] == '\0')
-        return false;
-    unnamed.reverses[0] = '\0';
-    read_key(&unnamed);
-    return strcmp(unnamed.key, r->reverses) != 0;
-}
-
-/* Sets a refund's own id. Several refunds may have the number of their bill, so the time counts. */
-static void identify_refund(struct row *r)
+/* Sets the ids of a row that pays back amounts, or the whole of the bill that it names. r->key
+ * becomes that of its own key. Several refunds may have the key of their bill, so r->id depends on
+ * the time too, unless it has a number of its own. */
+static void identify_refund(struct row *r, const struct table_bill *b)
 {
     struct sw_buf text = {0};
-
-    read_key(r);
-    sw_buf_printf(&text, "refund %s %s %llx ", r->key, r->time, (unsigned long long)r->person);
-    if (r->l->n_keys == 0)
-        sw_buf_str(&text, r->amounts);
-    put_id(r, sw_buf_view(&text), r->refund_id);
-    if (names_another_row(r)) {
-        sw_buf_clear(&text);
-        sw_buf_printf(&text, "refund number %s %llx", r->key, (unsigned long long)r->person);
-        put_id(r, sw_buf_view(&text), r->refund_number);
-    }
-    sw_buf_free(&text);
-}
-
-/* Makes a refund that names no bill retract the one with which the survey paired it. Without one,
- * it names the row that has its own key, and the engine looks further. */
-static void follow_refund(struct row *r)
-{
-    struct sw_str bill = table_refunded_bill(r->t);
+    struct row unnamed = *r;
     bool is_valid;
 
-    r->refund = table_unnamed_refund_kind(r->t);
-    if (r->refund != SW_REFUND_PAIRED && r->refund != SW_REFUND_PART && r->why->n == 0 &&
-        table_has_bill(r->t, bill_name(r, r->key), &is_valid))
-        table_refuse(r->t, SIZE_MAX,
-                     _("this refund has the key of a bill, but not the opposite amounts"));
-    snprintf(r->reverses, sizeof(r->reverses), "%.*s",
-             SW_STR_ARG(bill.n > 0 ? bill : sw_str(r->key)));
-}
-
-static void read_refund(struct row *r, const struct table_bill *b)
-{
-    struct table_bill named = *b;
-
-    identify_refund(r);
-    if (b->original == NULL) {
-        follow_refund(r);
+    unnamed.reverses[0] = '\0';
+    read_key(r);
+    if (r->why->n > 0 || r->l->stream->replaces != SW_REPLACES_NONE)
         return;
+    read_key(&unnamed);
+    r->is_refund = true;
+    r->lacks_bill = !table_has_bill(r->t, b->original != NULL ? b->original : unnamed.key,
+                                    r->person, &is_valid) &&
+                    (b->original != NULL || table_person_of(r->t, r->person).largest < -b->fen);
+    if (b->is_refund) {
+        sw_buf_printf(&text, "refund %s %s %llx ", r->key, r->time, (unsigned long long)r->person);
+        if (r->l->n_keys == 0)
+            sw_buf_str(&text, r->amounts);
+        put_id(r, sw_buf_view(&text), r->refund_id);
+        sw_buf_clear(&text);
+        sw_buf_printf(&text, "refund number %s %llx", r->key, (unsigned long long)r->person);
+        memcpy(r->id, r->refund_id, sizeof(r->id));
+        if (b->original != NULL && strcmp(unnamed.key, b->original) != 0)
+            put_id(r, sw_buf_view(&text), r->id);
+    } else {
+        r->amounts = SW_STR("");
     }
-    named.original = bill_name(r, b->original);
-    r->refund = table_is_partial_refund(r->t, &named) ? SW_REFUND_PART : SW_REFUND_NAMED;
+    memcpy(r->key, r->l->n_keys == 0 ? r->id : unnamed.key, sizeof(r->key));
+    if (b->original == NULL)
+        memcpy(r->reverses, r->id, sizeof(r->id));
+    sw_buf_free(&text);
 }
 
 /* Refuses a row that names a bill, unless it is clear what becomes of that bill. */
 static void check_original(struct row *r, const struct table_bill *b)
 {
-    bool is_valid;
-    const char *id = b->original != NULL ? b->original : r->resettles;
-    const char *name = id[0] == '\0' ? NULL : bill_name(r, id);
-
-    if (name == NULL || sw_intern_find(&r->t->file->reversed, sw_str(name)) != SW_NONE ||
-        (table_has_bill(r->t, name, &is_valid) && !is_valid))
-        return;
-    if (b->original == NULL && strcmp(id, r->key) != 0)
+    if (b->original != NULL && b->is_cancelled)
+        table_refuse(r->t, SIZE_MAX, _("this refund is marked as void, so it retracts nothing"));
+    else if (r->resettles[0] != '\0' && strcmp(r->resettles, r->key) != 0 &&
+             !table_ends_bill(r->t, r->resettles, r->person))
         table_refuse(r->t, SIZE_MAX,
                      _("this row names an earlier bill, but its amounts are not negative; that "
                        "bill still counts"));
-    else if (b->original != NULL && b->is_cancelled)
-        table_refuse(r->t, SIZE_MAX, _("this refund is marked as void, so it retracts nothing"));
 }
 
 /* ---- rows with the same key --------------------------------------------------------------- */
@@ -513,8 +479,8 @@ static void check_original(struct row *r, const struct table_bill *b)
  * because rows about different people may have the same key. */
 static struct sw_str identity_of(const struct row *r)
 {
-    if (r->refund != SW_REFUND_NONE)
-        return sw_str(r->refund_id);
+    if (r->is_refund)
+        return sw_str(r->refund_id[0] != '\0' ? r->refund_id : r->id);
     if (r->t->file->request.is_subscribed || r->is_key_rounded ||
         (r->l->stream->replaces != SW_REPLACES_NONE && !r->t->file->request.is_message))
         return sw_str(r->key);
@@ -529,7 +495,7 @@ static void check_seen(struct row *r)
     bool is_same;
 
     put_content(r, &content);
-    if (r->refund != SW_REFUND_NONE)
+    if (r->is_refund)
         sw_buf_str(&content, r->amounts);
     before = table_seen(r->t, identity_of(r), sw_buf_view(&content), &is_same);
     sw_buf_free(&content);
@@ -593,35 +559,26 @@ static void put_description(struct table_sheet *t, struct sw_jw *w)
             sw_arena_printf(&t->row_arena, "%.*s%.*s", SW_STR_ARG(township), SW_STR_ARG(village)));
 }
 
-static void put_resettled(const struct row *r, struct sw_jw *w)
+/* Writes what the row states, and what its table shows about its person. */
+static void put_statement(const struct row *r, struct sw_jw *w)
 {
-    const struct table_resettled old = table_resettled_by(r->t, bill_name(r, r->key));
+    const struct sw_stream *st = r->l->stream;
+    const struct table_person person = table_person_of(r->t, r->person);
 
-    if (old.id.n == 0)
+    sw_jw_flag(w, SW_ROW_LARGE, st->large != 0 && person.total / 100 >= st->large);
+    if (st->replaces != SW_REPLACES_NONE || r->is_partial)
         return;
-    sw_jw_member(w, SW_ROW_RESETTLES, sw_str(old.is_void ? "void" : "refund"));
-    sw_jw_member(w, "reverses", old.id);
-    if (old.refund > 0)
-        sw_jw_member(w, SW_ROW_REFUND_YUAN,
-                     sw_arena_printf(&r->t->row_arena, "%lld", (long long)(old.refund / 100)));
+    sw_jw_member(w, SW_ROW_STATES, sw_str(r->is_refund ? SW_STATES_REFUND : SW_STATES_RECORD));
+    sw_jw_flag(w, SW_ROW_LINKED, person.has_offset && (r->l->has_refunds || st->large != 0));
+    sw_jw_flag(w, SW_ROW_KEYLESS, r->l->n_keys == 0 || r->is_key_rounded);
 }
 
 static void put_reversal(const struct row *r, struct sw_jw *w)
 {
-    static const char *const kinds[] = SW_REFUND_KIND_NAMES;
-    const sw_day bill_day = table_bill_day(r->t, bill_name(r, r->reverses));
-    bool is_valid;
-
-    sw_jw_flag(w, SW_NEEDS_ORIGINAL, !table_has_bill(r->t, bill_name(r, r->reverses), &is_valid));
-    if (r->refund != SW_REFUND_NONE)
-        sw_jw_member(w, SW_ROW_REFUND, sw_str(kinds[r->refund]));
-    if (r->refund != SW_REFUND_NONE && bill_day != 0)
-        sw_jw_member_int(w, SW_ROW_BILL_DAY, bill_day);
-    if (r->refund_id[0] != '\0')
-        sw_jw_member(w, SW_ROW_REFUND_ID, sw_str(r->refund_id));
-    if (r->refund_number[0] != '\0')
-        sw_jw_member(w, SW_ROW_REFUND_NUMBER, sw_str(r->refund_number));
-    if (r->amounts.n > 0 && (r->is_void || r->refund != SW_REFUND_NONE))
+    sw_jw_flag(w, SW_NEEDS_ORIGINAL, r->lacks_bill && !r->is_void);
+    if (r->is_refund)
+        sw_jw_member(w, SW_ROW_KEY, sw_str(r->key));
+    if (r->amounts.n > 0 && (r->is_void || r->is_refund))
         sw_jw_member(w, SW_ROW_AMOUNTS, r->amounts);
     sw_jw_flag(w, SW_ROW_VOID, r->is_void);
     sw_jw_member(w, "reverses", sw_str(r->reverses));
@@ -678,21 +635,12 @@ static void put_event(const struct row *r, struct sw_buf *out)
         sw_jw_member(&w, "recordedtime", sw_str(r->recorded));
     else if (r->t->as_of != 0 && !r->t->file->request.is_subscribed)
         sw_cloudevent_time(&w, SW_TABLE_TIME, r->t->as_of, 0);
+    put_statement(r, &w);
     if (r->reverses[0] != '\0') {
         put_reversal(r, &w);
     } else {
-        sw_jw_flag(&w, SW_ROW_REFUNDED,
-                   r->t->file->request.is_subscribed &&
-                       sw_intern_find(&r->t->file->reversed, sw_str(r->id)) != SW_NONE);
-        sw_jw_flag(&w, SW_ROW_LARGE,
-                   r->l->stream->large != 0 &&
-                       table_person_total(r->t, r->key) / 100 >= r->l->stream->large);
         sw_jw_flag(&w, SW_ENDS_ENTRY, r->is_ending);
         sw_jw_flag(&w, SW_ROW_VOID, r->benefit == TABLE_BENEFIT_NONE);
-        sw_jw_flag(&w, SW_ROW_ROUNDED, r->is_key_rounded);
-        sw_jw_flag(&w, SW_ROW_KEYLESS, r->l->n_keys == 0);
-        sw_jw_flag(&w, SW_ROW_SHARED, table_is_shared_id(r->t, r->key));
-        put_resettled(r, &w);
         sw_jw_key(&w, "data");
         sw_jw_raw(&w, sw_buf_view(&r->t->file->data));
     }
@@ -718,12 +666,19 @@ static void begin_row(struct row *r, struct table_sheet *t, struct table_bill *b
         r->reverses[0] = '\0';
     }
     b->original = r->reverses[0] != '\0' ? r->reverses : NULL;
-    b->at = t->file->request.is_subscribed ? r->at : 0;
     /* A table that cannot name the original may mark its refunds themselves as cancelled. */
     b->is_cancelled = (!b->is_refund || r->l->reverses_column != SIZE_MAX) &&
                       table_meets(t, r->l->cancelled, r->l->n_cancelled) != NULL;
     r->benefit = b->is_cancelled ? TABLE_BENEFIT : table_benefit_of(t);
     b->is_cancelled |= r->benefit != TABLE_BENEFIT;
+}
+
+/* Reads the key of a row that is no refund. Without key columns, a bill's fields make it up. */
+static void read_own_key(struct row *r)
+{
+    if (r->l->n_keys == 0 && r->l->stream->replaces == SW_REPLACES_NONE)
+        read_fields(r);
+    read_key(r);
 }
 
 void table_survey_event(struct table_sheet *t)
@@ -732,51 +687,42 @@ void table_survey_event(struct table_sheet *t)
     struct row r;
 
     begin_row(&r, t, &b);
-    if (b.is_cancelled && (b.is_refund || b.original != NULL))
-        return;
-    if (r.l->n_keys == 0 && r.l->has_refunds && !b.is_refund)
-        read_fields(&r); /* they give the id that a refund reverses */
-    read_key(&r);
-    if (r.why->n > 0)
-        return;
-    b.day = sw_zone_day(r.l->schema->zone, r.at);
-    table_note_bill(t, &b);
+    (b.is_refund || b.original != NULL ? read_key : read_own_key)(&r);
+    if (r.why->n == 0)
+        table_note_bill(t, &b);
 }
 
-/* Emits the event that retracts the record with the row's own key. */
+/* Emits the statement that the record with the row's own key is void. */
 static void emit_void(struct row *r)
 {
     r->is_void = true;
     memcpy(r->reverses, r->key, sizeof(r->key));
     read_key(r);
     put_event(r, &r->t->file->text);
-    table_emit_refund(r->t, bill_name(r, r->reverses), false);
+    table_emit(r->t, false);
 }
 
-/* Skips a cancelled row. An earlier table may have listed it as valid, so it is also retracted,
- * unless this table has a valid row with the same key. */
+/* Skips a cancelled row. An earlier table may have listed it as valid, so it is also stated as
+ * void, unless this table has a valid row with the same key. */
 static void cancel(struct row *r)
 {
     bool is_valid;
 
     table_skip(r->t, table_meets(r->t, r->l->cancelled, r->l->n_cancelled), NULL);
-    read_key(r);
-    if (r->why->n > 0 || !table_has_bill(r->t, bill_name(r, r->key), &is_valid) || is_valid)
-        return;
-    emit_void(r);
+    read_own_key(r);
+    if (r->why->n == 0 && table_has_bill(r->t, r->key, r->person, &is_valid) && !is_valid)
+        emit_void(r);
 }
 
 /* Skips a cancelled refund, and reports it, because an earlier table may have listed it as valid.
  */
-static void cancel_refund(struct row *r)
+static void cancel_refund(struct row *r, const struct table_bill *b)
 {
     table_skip(r->t, table_meets(r->t, r->l->cancelled, r->l->n_cancelled), NULL);
-    identify_refund(r);
-    if (r->why->n > 0)
+    identify_refund(r, b);
+    if (!r->is_refund)
         return;
     r->is_void = true;
-    put_id(r, sw_str(r->refund_id), r->reverses);
-    read_key(r);
     put_event(r, &r->t->file->text);
     table_emit(r->t, false);
 }
@@ -801,7 +747,7 @@ static bool end_entry(struct row *r)
 
     read_key(r);
     if (r->l->stream->replaces == SW_REPLACES_NONE || r->why->n > 0 ||
-        !table_has_bill(r->t, r->key, &is_valid) || is_valid)
+        !table_has_bill(r->t, r->key, r->person, &is_valid) || is_valid)
         return false;
     emit_ending(r);
     return true;
@@ -860,7 +806,7 @@ void table_convert_deleted(struct table_sheet *t)
 
     begin_row(&r, t, &b);
     if (r.why->n == 0 && b.is_refund) {
-        cancel_refund(&r);
+        cancel_refund(&r, &b);
     } else if (r.why->n == 0 && r.l->stream->replaces != SW_REPLACES_NONE) {
         r.benefit = TABLE_BENEFIT_NONE; /* only an entry that is in effect ends */
         emit_ending(&r);
@@ -900,19 +846,6 @@ struct sw_str table_partial_event(struct table_sheet *t, const char *id)
     return sw_buf_move(&t->file->text, &t->row_arena);
 }
 
-/* Emits the row's event in an order in which no bill counts before its refund. */
-static void emit(const struct row *r)
-{
-    if (r->refund == SW_REFUND_UNNAMED_PART)
-        table_emit(r->t, true);
-    else if (r->reverses[0] != '\0')
-        table_emit_refund(r->t, bill_name(r, r->reverses), true);
-    else if (r->t->file->request.puts_reversed_last && table_bill_comes_last(r->t, r->id))
-        table_postpone(r->t);
-    else
-        table_emit_reversible(r->t, sw_str(bill_name(r, r->id)));
-}
-
 bool table_is_plain_row(struct table_sheet *t)
 {
     const struct sw_layout *l = t->layout;
@@ -937,7 +870,7 @@ bool table_convert_event(struct table_sheet *t)
     if (r.benefit != TABLE_BENEFIT)
         return convert_without_benefit(&r);
     if (b.is_cancelled && b.is_refund) {
-        cancel_refund(&r);
+        cancel_refund(&r, &b);
         return false;
     }
     if (b.is_cancelled && b.original == NULL) {
@@ -946,12 +879,12 @@ bool table_convert_event(struct table_sheet *t)
         cancel(&r);
         return false;
     }
-    if (b.is_refund)
-        read_refund(&r, &b);
-    else if (r.reverses[0] == '\0')
+    if (b.is_refund || b.original != NULL) {
+        identify_refund(&r, &b);
+    } else {
         read_fields(&r);
-    if (!b.is_refund || r.why->n == 0)
         read_key(&r);
+    }
     if (r.why->n == 0)
         check_original(&r, &b);
     if (r.why->n == 0 && !t->stands_alone)
@@ -963,6 +896,6 @@ bool table_convert_event(struct table_sheet *t)
     if (r.l->stream->replaces != SW_REPLACES_NONE)
         check_list(&r);
     put_event(&r, &t->file->text);
-    emit(&r);
+    table_emit(t, true);
     return true;
 }

@@ -3,7 +3,6 @@
 #include "base/text/utf8.h"
 #include "core/model/events/cloudevent.h"
 #include "core/model/events/imported.h"
-#include "core/model/events/row_marks.h"
 #include "office/tables/refused.h"
 #include "office/tables/table_internal.h"
 #include <shouwang/base/pseudonym.h>

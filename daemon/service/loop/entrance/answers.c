@@ -3,7 +3,7 @@
 #include "base/os/log.h"
 #include "base/text/i18n.h"
 #include "core/engine/erase/erase.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/review.h"
 #include "core/rules/workflow/steps.h"
 #include "entrance_internal.h"
@@ -186,27 +186,19 @@ enum stage_result sw_incoming_confirm(struct incoming *in, const char *reason)
     return STAGE_ANSWERED;
 }
 
-/* Logs what the answer to a question about records entails, in the answer's own commit. An event
- * that cannot be stored, perhaps because it has grown too old, is listed. */
-static void follow_approval(struct incoming *in)
+/* Logs the answer to a question about rows, in the review command's own commit. */
+static void log_answer(struct incoming *in)
 {
-    struct sw_service *p = in->service;
     const struct sw_offer *o = &in->offer;
-    struct sw_row_plan outcome;
+    const struct sw_str answer = sw_question_outcome(in->service->engine, &o->event, in->arena);
+    struct sw_offer own = {.kind = SW_IN_EVENT};
+    struct sw_refused refused;
 
-    if (!sw_str_is(o->event.type, SW_REVIEW_APPROVE))
+    if (answer.n == 0)
         return;
-    outcome = sw_question_outcome(p->engine, &o->event, in->arena);
-    for (size_t i = 0; i < outcome.n; i++) {
-        const struct sw_offer own = {
-            .kind = SW_IN_EVENT, .body = sw_event_stamp(outcome.event[i], o->author, in->arena)};
-        struct sw_refused refused;
-
-        if (sw_service_apply(p, &own, in->now, &refused) == SW_VERDICT_REJECTED) {
-            sw_service_store_rejected(p, &own, &refused);
-            return;
-        }
-    }
+    own.body = sw_event_stamp(answer, o->author, in->arena);
+    if (sw_service_apply(in->service, &own, in->now, &refused) == SW_VERDICT_REJECTED)
+        sw_service_store_rejected(in->service, &own, &refused);
 }
 
 static void answer_accepted(struct incoming *in)
@@ -220,7 +212,7 @@ static void answer_accepted(struct incoming *in)
     wait_for_commit(p, o, SW_ACK_STORED, pending == SW_ACCEPTED ? "" : sw_refusal_name(pending),
                     in->tidied.ignored > 0 ? warn_of_ignored(p, o, &in->tidied, in->arena)
                                            : action_refusal(p));
-    follow_approval(in);
+    log_answer(in);
     list_if_missed(p, o, in->arena);
     if (in->tidied.lacks_size)
         list_unknown_size(p, o);

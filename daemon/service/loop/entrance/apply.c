@@ -4,9 +4,10 @@
 #include "core/engine/apply/register.h"
 #include "core/engine/erase/erase.h"
 #include "core/engine/feeds/holds.h"
-#include "core/engine/feeds/row_versions.h"
+#include "core/engine/feeds/statements.h"
 #include "core/engine/notify/tracking/delivery_status.h"
 #include "core/model/events/imported.h"
+#include "core/model/events/row_change.h"
 #include "entrance_internal.h"
 
 /* ---- time --------------------------------------------------------------------------------- */
@@ -119,39 +120,77 @@ enum stage_result sw_entrance_apply(struct incoming *in)
     return STAGE_GO_ON;
 }
 
-enum stage_result sw_entrance_apply_row(struct incoming *in)
+static struct sw_admission admit(const struct incoming *in)
 {
-    struct sw_service *p = in->service;
     const struct sw_offer *o = &in->offer;
-    const struct sw_row_plan plan =
-        sw_row_plan(p->engine, o->table, o->body, o->is_valid ? &o->event : NULL, in->now,
-                    sw_is_about_erased, in->arena);
 
-    in->is_unregistered = plan.is_unregistered;
-    if (plan.conflict != NULL)
-        return sw_incoming_reject(in, SW_REFUSED_CONFLICT, plan.conflict);
+    return sw_row_admit(in->service->engine, o->table, o->body, o->is_valid ? &o->event : NULL,
+                        in->now, sw_is_about_erased, in->arena);
+}
+
+/* Applies the events of an admitted row, up to the first that is refused. */
+static void apply_admitted(struct incoming *in, const struct sw_admission *row)
+{
+    const struct sw_offer *o = &in->offer;
+
     in->verdict = SW_VERDICT_DUPLICATE;
-    for (size_t i = 0; i < plan.n && in->verdict != SW_VERDICT_REJECTED; i++) {
+    for (size_t i = 0; i < row->n && in->verdict != SW_VERDICT_REJECTED; i++) {
         struct sw_refused outcome = {.why = SW_ACCEPTED};
         struct sw_offer step = *o;
         enum sw_verdict result;
 
-        sw_offer_set_body(&step, plan.event[i], in->arena);
-        if (step.body.p != o->body.p)
+        if (row->event[i].p != o->body.p) {
+            sw_offer_set_body(&step, row->event[i], in->arena);
             sw_offer_prune_identities(&step, in->arena);
-        result = apply_offer(p, &step, in->now, &outcome);
-        if (in->verdict == SW_VERDICT_DUPLICATE || result == SW_VERDICT_REJECTED) {
+        }
+        result = apply_offer(in->service, &step, in->now, &outcome);
+        if (result != SW_VERDICT_DUPLICATE) {
             in->verdict = result;
             in->refused = outcome;
         }
     }
-    if (plan.note.n > 0 && in->verdict != SW_VERDICT_REJECTED)
-        (void)sw_service_apply(p, &(struct sw_offer){.kind = SW_IN_EVENT, .body = plan.note},
-                               in->now, &(struct sw_refused){});
-    if (plan.held != 0 && o->is_valid)
-        sw_hold_event(p->engine, &o->event, plan.held);
-    if (plan.held_reversal != 0 && o->is_valid)
-        sw_hold_reversal(p->engine, &o->event, plan.held_reversal);
+}
+
+bool sw_service_end_batch(struct sw_service *p, enum sw_batch_kind which, struct sw_str author,
+                          struct sw_str import)
+{
+    struct sw_arena arena = {};
+    struct sw_input end;
+
+    if (!sw_rows_are_deferred(p->engine, which))
+        return true;
+    end = sw_service_input_of(p, sw_batch_end(which, import, &arena), author, &arena);
+    sw_service_apply_own(p, SW_IN_EVENT, p->now, end.body);
+    sw_service_more_to_do(p);
+    sw_arena_free(&arena);
+    return !sw_rows_are_deferred(p->engine, which);
+}
+
+enum stage_result sw_entrance_apply_row(struct incoming *in)
+{
+    struct sw_service *p = in->service;
+    const struct sw_offer *o = &in->offer;
+    struct sw_admission row = admit(in);
+
+    if (row.needs_holds) {
+        sw_service_log_holds(p);
+        row = admit(in);
+    }
+    in->is_unregistered = row.is_unregistered;
+    if (row.conflict != NULL)
+        return sw_incoming_reject(in, SW_REFUSED_CONFLICT, row.conflict);
+    apply_admitted(in, &row);
+    if (in->verdict == SW_VERDICT_ACCEPTED && row.is_known)
+        in->verdict = SW_VERDICT_DUPLICATE;
+    if (in->verdict == SW_VERDICT_ACCEPTED && row.lacks_bill && in->refused.why == SW_ACCEPTED)
+        in->refused.why = SW_REFUSED_CONFLICT;
+    if (row.held != 0)
+        sw_hold_row(p->engine, &o->event, row.held, in->now);
+    /* A row that comes by itself has no batch to wait for. */
+    if (o->table == NULL && o->answer == NULL && sw_json_is_true(o->tree, SW_ROW_LINKED))
+        sw_service_end_batch(
+            p, sw_json_get(o->tree, SW_IMPORT_ID) == NULL ? SW_MESSAGE_BATCH : SW_TABLE_BATCH,
+            o->author, SW_STR(""));
     return STAGE_GO_ON;
 }
 

@@ -9,6 +9,7 @@
 #include "core/engine/feeds/holds.h"
 #include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
+#include "core/model/events/row_change.h"
 #include "core/model/register/references.h"
 #include "core/model/register/unregistered.h"
 #include "entrance_internal.h"
@@ -204,8 +205,10 @@ static void set_flag(struct incoming *in, const char *attribute)
 
 enum stage_result sw_entrance_mark_retraction(struct incoming *in)
 {
-    if (in->offer.is_valid && sw_str_is(in->offer.event.type, SW_IMPORT_RETRACT))
+    if (in->offer.is_valid && sw_str_is(in->offer.event.type, SW_IMPORT_RETRACT)) {
         set_flag(in, SW_WITH_PLACES);
+        set_flag(in, SW_ROW_STATES);
+    }
     return STAGE_GO_ON;
 }
 

@@ -6,7 +6,6 @@
  * record from release 4.0 has none, and gets those that its cells give without a layout. */
 #include "base/os/log.h"
 #include "core/model/events/imported.h"
-#include "core/model/events/row_marks.h"
 #include "core/model/register/references.h"
 #include "entrance_internal.h"
 #include "service/loop/repeats.h"

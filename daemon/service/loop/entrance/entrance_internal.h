@@ -37,7 +37,7 @@ struct incoming {
     sw_time now;                 /* the time at which it is applied */
     enum sw_verdict verdict;
     struct sw_refused refused; /* why it is rejected, or why a stored event is pending */
-    bool is_unregistered;      /* see struct sw_row_plan */
+    bool is_unregistered;      /* see struct sw_admission */
 };
 
 /* The answer to a row of a feed's own message. Its sender gets one for all rows together. */
@@ -82,7 +82,7 @@ entrance_stage sw_entrance_check_text;
 entrance_stage sw_entrance_resolve_names;
 /* Makes offer.author the author of an event, whatever its sender wrote. */
 entrance_stage sw_entrance_stamp_author;
-/* Adds SW_WITH_PLACES to the retraction of a file. */
+/* Adds SW_WITH_PLACES and SW_ROW_STATES to the retraction of a file. */
 entrance_stage sw_entrance_mark_retraction;
 /* Marks bad news that names an unregistered member of its household (unregistered.h). */
 entrance_stage sw_entrance_mark_new_member;

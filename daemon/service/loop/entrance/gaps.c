@@ -164,16 +164,17 @@ static void count_from(struct gaps *g, int64_t first)
     sw_ranges_add(&g->missing, first, SW_RANGE_OPEN);
 }
 
-/* Checks whether a new message with this number would show that its counter has begun again. */
-static bool may_restart(const struct gaps *g, int64_t n)
-{
-    return n <= SW_RESTART_MAX && sw_ranges_find(&g->missing, n) == NULL;
-}
-
 /* Returns the highest number since the counter last began. */
 static int64_t highest_of(const struct gaps *g)
 {
     return g->missing.at[g->missing.n - 1].first - 1;
+}
+
+/* Checks whether a new message with this number would show that its counter has begun again. */
+static bool may_restart(const struct gaps *g, int64_t n)
+{
+    return (n <= SW_RESTART_MAX || sw_sequence_is_far_below(n, highest_of(g))) &&
+           sw_ranges_find(&g->missing, n) == NULL;
 }
 
 int64_t sw_entrance_counted(const struct incoming *in, const struct sw_feed_rows *m)

@@ -156,7 +156,10 @@ static struct sw_str with_import_id(struct sw_str event, struct sw_str id, struc
         return event;
     event = sw_arena_str(arena, sw_import_mark(event, sw_arena_str(arena, id).p, &marked));
     sw_buf_free(&marked);
-    return event;
+    return sw_str_has(event, "\"" SW_ROW_STATES "\":")
+               ? sw_arena_printf(arena, "%.*s,\"" SW_ROW_BATCH "\":\"%s\"}", (int)event.n - 1,
+                                 event.p, SW_BATCH_MESSAGE)
+               : event;
 }
 
 /* Gives a row's event what orders its message among others about the same record. */
@@ -213,6 +216,11 @@ bool sw_messages_offer_row(struct tally *t, struct sw_arena *scratch)
         begin_message(t, rows);
     row = t->row;
     if (row == NULL) {
+        if (sw_rows_are_deferred(t->in->service->engine, SW_MESSAGE_BATCH) &&
+            !sw_service_end_batch(
+                t->in->service, SW_MESSAGE_BATCH,
+                sw_arena_printf(scratch, "feed/%.*s", SW_STR_ARG(t->in->offer.feed)), rows->import))
+            return true;
         t->message++;
         t->has_begun = false;
         return true;

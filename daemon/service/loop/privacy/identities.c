@@ -4,7 +4,6 @@
 #include "core/model/events/event_tree.h"
 #include "core/model/events/imported.h"
 #include "core/model/events/row_change.h"
-#include "core/model/events/row_marks.h"
 #include "service/loop/service_internal.h"
 
 /* ---- values ------------------------------------------------------------------------------- */
@@ -122,10 +121,8 @@ static bool put_keyed(const struct sw_registry *r, enum sw_input_kind kind, stru
     }
     if (sw_str_is(m->key, SW_IMPORT_ID) || sw_str_is(m->key, "subject"))
         return put_keyed_import(r, sw_str_is(m->key, "subject") ? "import/" : "", m->text, out);
-    if ((sw_str_is(m->key, "id") || sw_str_is(m->key, "reverses") ||
-         sw_str_is(m->key, SW_ROW_REFUND_ID) || sw_str_is(m->key, SW_ROW_REFUND_NUMBER) ||
-         sw_str_is(m->key, SW_ROW_ID) || sw_str_is(m->key, SW_ROW_KEY) ||
-         sw_str_is(m->key, SW_ROW_FORMER_KEY)) &&
+    if ((sw_str_is(m->key, "id") || sw_str_is(m->key, "reverses") || sw_str_is(m->key, SW_ROW_ID) ||
+         sw_str_is(m->key, SW_ROW_KEY)) &&
         is_hashed_id(kind, m->text))
         sw_event_keyed_id(r, source, sw_event_key(r, source, m->text), out);
     return out->n > 0;

@@ -75,8 +75,9 @@ is "$(costs {3..8}) $(logged_events)" "100 0 0 200 0 300 $logged" "after a resta
 } | send >/dev/null
 is "$(costs {9..13})" "27000 1000 0 0 0" "a new key, two equal bills, refunds in either order, and a void"
 is "$(items case list --level red | wc -l)" 0 "a row never counts under both of its keys"
-like "$(debezium d 56 '{"setl_id":"N2"}' null | send)" "deleted or voided a refund" "a deleted refund is listed"
-like "$(debezium d 57 '{"id":4}' null | send)" "REPLICA IDENTITY FULL" "and so is a delete without the layout's key"
+debezium d 56 '{"setl_id":"N2"}' null | send >/dev/null
+is "$(costs 12)" 900 "a deleted refund gives its bill back"
+like "$(debezium d 57 '{"id":4}' null | send)" "REPLICA IDENTITY FULL" "a delete without the layout's key is listed"
 
 printf '%s\n' 结算ID,证件号码,结算时间,医疗类别,个人支付金额 "P,${idno[14]},2026-12-10,21,800" "x,${idno[15]},2026-12-10,21,800" >医保结算.csv
 shouwang event import 医保结算.csv 2>>setup.log

@@ -187,7 +187,7 @@ row thrice 41 65 2026-12-03 && by_file
 is "$(costs 40 41)" "100 65" "another bill with a known key counts too"
 table=()
 row crossed 42 900 && row crossed-refund 43 -900 "" 1 crossed && by_post
-is "$(cat status) $(answer .refused) $(costs 42)" "422 1 0" "a bill whose refund names somebody else is listed"
+is "$(cat status) $(answer .refused) $(costs 42)" "202 0 0" "a refund of the same amount finds its bill under somebody else"
 is "$(list 1 | post)" 400 "a feed cannot post another department's table"
 
 cloud() { echo "{\"specversion\":\"1.0\",\"source\":\"yibao\",\"type\":\"medical.bill\",$1,\"data\":{\"kind\":\"inpatient\",\"self_paid\":60}}" | post application/json >status; }
@@ -217,12 +217,12 @@ is "$(costs 2) $(answer .state.name)" "640 done" "a refund whose bill lies befor
 
 # ---- a bill that is settled again ------------------------------------------------------------------
 news() { db "select count(*) from step where kind in ('raised', 'withdrawn', 'cause')"; }
-subscription=重结
+subscription=重结 settled=0
 for route in file post read; do
     table=()
-    row ${route}first 3 70000 && by_$route
+    row ${route}first 3 $((70000 + ++settled)) && by_$route
     before="$(($(costs 3) - 900)) $(news)"
-    row ${route}back 3 -70000 2026-12-11 1 ${route}first && row ${route}second 3 69100 2026-12-11
+    row ${route}back 3 -$((70000 + settled)) 2026-12-11 1 ${route}first && row ${route}second 3 $((69100 + settled)) 2026-12-11
     by_$route && by_$route
     is "$(costs 3) $(news)" "$before" "$route: a bill that is settled again counts once, and is no news"
 done

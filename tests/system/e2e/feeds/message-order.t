@@ -42,10 +42,9 @@ is "$(costs {1..10})" "700 800 0 0 650 0 410 0 430 430" "after a restart, repeat
 
 { bill 1 B 2 55 && void 2 E && bill 505 B 2 800; } | send >/dev/null
 is "$(costs 2 5)" "55 0" "a counter begins again, and a message from before is still a repeat"
-{ bill 40 I 11 500 && bill 41 J 12 500; } | send >/dev/null
 advance 86400
-like "$({ bill 30 I 11 600 && bill 31 J 12 5; } | send) $(costs 11 12)" "1 refused 600 500" \
-    "a day later, a slightly lower number counts if it is bad news, and is listed otherwise"
+{ bill 70 I 11 500 && bill 71 J 12 500 && bill 30 I 11 600 && bill 31 J 12 5; } | send >/dev/null
+is "$(costs 11 12)" "500 500" "a lower number is older, however late it comes"
 
 { bill 60 K 13 10 ok own && bill 61 K 13 7500; } | send >/dev/null
 {
@@ -58,7 +57,7 @@ layout pharmacy '{}' '[paid, own]'
 shouwang rules reload >>setup.log 2>&1
 for feed in clinic pharmacy; do shouwang event retry --feed $feed >>setup.log 2>&1; done
 is "$(costs 13 14 15)" "7500 7600 7700" "a retried message keeps its place in the order of arrival"
-is "$(costs 16)" 0 "a short cancellation needs no number, and a repeat does not undo it"
+is "$(costs 16)" 300 "a cancelled bill that comes again without a number counts"
 
 # ---- messages that go back to earlier contents ---------------------------------------------------
 printf '%s\n' id,name,phone XQ,秦主任,13800138077 >cadres.csv
@@ -69,15 +68,17 @@ questions() { items review list | jq -r "select(.kind.name == \"changed_back\") 
 answer() { shouwang review "$1" "$(questions .review)" --by XQ --reason 问过医院 >>setup.log 2>&1; }
 restart() { stop_daemon KILL 2>/dev/null; start_daemon >/dev/null; }
 like "$(questions .summary)" "300元，已经作废" "a person is asked about a cancelled bill that has come again"
-answer approve
-is "$(costs 16) $(questions .review)" "300 " "and can bring it back"
+answer decline
+bill 0 N 16 300 | send pharmacy >/dev/null
+is "$(costs 16) $(questions .review | wc -l)" "0 1" "the answer outlasts another resend, which is a question again"
+bill 0 N 16 310 | send pharmacy >/dev/null
 void 0 N | send pharmacy >/dev/null
-like "$(costs 16) $(questions .summary | grep -o 又来作废)" "300 又来作废" "its second cancellation is a question too"
+like "$(costs 16) $(questions .summary | grep -o 又来作废)" "310 又来作废" "its second cancellation is a question too"
 restart
 answer approve
 is "$(costs 16)" 0 "which outlasts a restart"
-like "$({ bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy) $(costs 15) $(questions .review)." \
-    "2 known already, 0 refused 7700 ." "versions that are sent again in order leave no question"
+{ bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy >/dev/null
+is "$(costs 15) $(questions .review)" "7700 " "versions that are sent again in order leave no question"
 for _ in 1 2; do { bill 0 M 15 10 && bill 0 M 15 7700 && bill 0 M 15 10; } | send pharmacy >/dev/null; done
 like "$(questions .review | wc -l) $(questions .summary | grep -o '[0-9]*元' | xargs)" "1 10元 7700元" \
     "an amount that has gone back is one question, with both amounts"
@@ -91,13 +92,17 @@ answer approve
 restart
 like "$(bill 0 M 15 7700 | send pharmacy) $(costs 15) $(questions .review)." "1 known already, 0 refused 7700 ." \
     "an amount that was brought back is the current one"
-{ bill 5004 T 21 3000 && bill 5005 T 21 30 && bill 3 T 21 3000; } | send >/dev/null
-answer approve
-is "$(costs 21)" 3000 "a person is also asked when a counter has begun again"
+{ bill 5004 T 21 3000 && bill 5005 T 21 30 && bill 1 T 21 3000; } | send >/dev/null
+is "$(costs 21) $(questions .review)" "3000 " "a counter that has begun again shows that it is no resend"
+{ bill 2 TA 11 90 && bill 4990 T 21 7 && bill 5006 TA 11 9; } | send >/dev/null
+is "$(costs 21 11) $(questions .review | wc -l)" "3000 590 1" "a message from before that is older, or else raises a question"
+answer decline
+advance 86400
 stranger=110101199003078515
 for yuan in 4000 40 4000; do idno[24]=$stranger && bill 0 U 24 $yuan; done | send pharmacy >/dev/null
 event u registry.person person/U "{\"household\":\"H24\",\"idno\":\"$stranger\"}" | shouwang event publish - 2>/dev/null
-is "$(costs 24) $(questions .review)" "4000 " "of an unregistered person, the last message counts"
+is "$(costs 24) $(questions .review | wc -l)" "4000 1" "the same holds for a person who is registered later"
+answer approve
 
 # ---- later messages that change nothing ----------------------------------------------------------
 { bill 5010 V 22 3000 && bill 5012 V 22 3000 && bill 5013 W 23 3000 && void 5014 W && void 5016 W; } | send >/dev/null
@@ -114,7 +119,8 @@ shouwang rules reload >>setup.log 2>&1
 { bill 41 X 25 3000 && bill 42 Y 26 3000 && bill 1 X 25 30 && bill 2 Y 26 5000; } | send station >/dev/null
 is "$(costs 25 26)" "30 5000" "its first numbers correct what came just before"
 { bill 20 XA 33 3000 && bill 1 XB 33 1 && bill 12 XA 33 5000; } | send station >/dev/null
-is "$(costs 33)" 5001 "and so does a later one that is close to the stored number"
+is "$(costs 33) $(questions .review | wc -l)" "5001 1" "one that may be from before the restart counts if it is higher"
+answer approve
 { bill 900 Z 25 7 && bill 1 Z 25 8 && bill 900 Z 25 7; } | send station >/dev/null
 is "$(costs 25) $(items feed gaps | jq -r 'select(.feed == "station").missing_ranges')" "38 2-" \
     "a repeat from before makes no numbers missing"
@@ -135,26 +141,25 @@ is "$(costs 17 18)" "800 800" "a refund whose date is corrected is deducted once
 is "$(costs 19)" 700 "two refunds may have the number of their bill"
 stop_daemon KILL 2>/dev/null
 start_daemon >/dev/null
-like "$(refund O1 O 17 50 11 | send) $(costs 17)" "1 refused 800" "another amount is refused on any date"
+refund O1 O 17 50 11 | send >/dev/null
+is "$(costs 17)" 850 "a refund's amount is corrected"
 refund O1 O 17 100 12 void | send >/dev/null
 is "$(costs 17)" 900 "a void may have another date than its refund"
-like "$(refund O1 O 17 50 09 | send)" "1 refused" "a new amount under the voided number is no repeat"
-refund O2 O 17 50 09 | send >/dev/null
-is "$(costs 17)" 850 "it counts under a new number"
-{ bill 0 R 20 800 && bill 0 R 20 900 && refund R1 R 20 900 09; } | send >/dev/null
-like "$(refund R1 R 20 900 10 | send) $(costs 20)" "1 known already, 0 refused 0" "a whole refund is repeated"
-like "$(refund R1 R 20 90 09 | send)" "1 refused" "and is listed if it turns out to be partial"
+refund O1 O 17 60 09 | send >/dev/null
+is "$(costs 17)" 840 "a voided refund is valid again with another amount"
+{ bill 0 R 20 800 && bill 0 R 20 900 && refund R1 R 20 900 09 && refund R1 R 20 900 10; } | send >/dev/null
+before=$(costs 20)
+refund R1 R 20 90 09 | send >/dev/null
+is "$before $(costs 20)" "0 810" "a whole refund may turn out to be partial"
 
 day() { bill 0 RA 27 3000 && bill 0 RA 27 300 && refund RA1 RA 27 100 09; }
-like "$({ day && day; } | send) $(costs 27) $(questions .review)." "3 known already, 0 refused 200 ." \
-    "a bill that was corrected before its refund is recognised when it comes again"
-bill 0 RA 27 3000 | send >/dev/null
-like "$(refund RA2 RA 27 500 09 | send) $(questions .summary | grep -o '[0-9]*元' | xargs)" "1 refused 3000元 200元" \
-    "a refund is listed while the county is asked about its bill"
+{ day && day; } | send >/dev/null
+is "$(costs 27) $(questions .review)" "200 " "a bill that was corrected before its refund is recognised when it comes again"
+{ bill 0 RA 27 3000 && refund RA2 RA 27 500 09; } | send >/dev/null
+is "$(costs 27) $(questions .summary | grep -o '[0-9]*元' | xargs)" "2400 3000元 300元" "a bill that may have changed back keeps its refunds"
 answer approve
-is "$(costs 27)" 2900 "a bill that has changed back keeps its refunds"
-like "$({ refund RA2 RA 27 500 09 && bill 0 RA 27 3000; } | send) $(costs 27)" "1 stored, 1 known already, 0 refused 2400" \
-    "and takes the listed one when that is sent again"
+like "$({ refund RA2 RA 27 500 09 && bill 0 RA 27 3000; } | send) $(costs 27) $(questions .review)." "2 known already, 0 refused 2400 ." \
+    "and both may be sent again"
 { bill 0 RB 28 3000 && bill 0 RB 28 3000 void && bill 0 RB 28 3000 && refund RB1 RB 28 100 09; } | send >/dev/null
 answer approve
 refund RB1 RB 28 100 09 | send >/dev/null
@@ -162,7 +167,7 @@ is "$(costs 28)" 2900 "and so does a cancelled bill that is valid again"
 { bill 0 RC 29 3000 && bill 0 RC 29 0 && bill 0 RC 29 3000; } | send >/dev/null
 like "$(questions .summary)" "结算0元" "a question states an amount of nothing"
 answer decline
-like "$(refund RC1 RC 29 100 09 | send)" "1 stored" "once it is answered, refunds are taken"
+is "$(costs 29)" 0 "and the answer may choose the smaller one"
 
 # ---- a bill that is refunded in full, and charged again under its number -------------------------
 numbered() { awk -v n="$1" '{ sub(/"n":0/, "\"n\":" n++) } 1'; } # numbers the messages from $1 on
@@ -184,7 +189,7 @@ is "$(costs 32) $(questions .review)" "3000 " "and the old refund does not take 
 refund SC2 SC 32 3000 10 | send >/dev/null
 is "$(costs 32) $(questions .review)" "0 " "whereas a new one does, without a question"
 
-is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" "700 800 900" \
+is "$(items event list --about person/P19 --type medical.bill | jq -r '.data // empty' | jq .self_paid | xargs)" 900 \
     "a person's events include those that came under the identity number"
 layout pharmacy '{}' 'paid, subtract: [fund]'
 shouwang rules reload >>setup.log 2>&1

@@ -107,7 +107,7 @@ put daemon/doc/reference/protocol.md '' '### Attributes' '- `time`: not `rowodd`
 put daemon/imported.h '#define SW_ROW_ID "rowid"' '#define SW_ROW_VOID "rowvoid"'
 put daemon/plan.c 'sw_json_text(env->whole, "time");'
 is "$(attributes)" "status 0: " "the known attributes pass, and so do the protocol's"
-for added in 'row_marks.h #define SW_ROW_ODD "rowodd"' $'odd.h /* An attribute. */\n#define ODD "rowodd"' \
+for added in 'row_change.h #define SW_ROW_ODD "rowodd"' $'odd.h /* An attribute. */\n#define ODD "rowodd"' \
     'odd.c sw_json_is_true(r->env.whole, "rowodd");' $'odd.c #define ODD "rowodd"\nsw_row_set(r, ODD, yes);'; do
     put "daemon/${added%% *}" "${added#* }"
     like "$(attributes)" "status 1: daemon/${added%% *}: \"rowodd\" is a new" "a new one in ${added%% *} is refused"

@@ -41,6 +41,8 @@ static uint64_t county_fingerprint(const struct sw_engine *e)
 
         sum = l->whole ? ADD(sum, stated) : sum;
     }
+    for (uint32_t i = 0; i < r->followed.n; i++)
+        sum = e->today <= r->followed.at[i].until ? ADD(sum, r->followed.at[i].name) : sum;
     for (uint32_t i = 0; i < r->cadre_id.count; i++)
         sum = ADD(sum, r->cadre[i].phone);
     return sum;

@@ -3,6 +3,7 @@
  * A feed closes a whole list itself (model/replace.h). A file is only a part, until a clerk
  * declares it whole for an area, which is recorded as a `list.whole` event of that area. */
 #include "core/engine/state/frame/payers.h"
+#include "base/crypto/checksum.h"
 #include "core/engine/state/frame/entries.h"
 #include "core/engine/state/records.h"
 #include <shouwang/model/replace.h>
@@ -12,6 +13,46 @@ enum { WHOLE_LIST_DAYS = 400 }; /* some lists come once a year, and a little lat
 static bool is_current(const struct sw_engine *e, const struct sw_stream *st, sw_day day)
 {
     return day <= e->today && sw_period_start(st, day) == sw_period_start(st, e->today);
+}
+
+static uint32_t name_of(const struct sw_stream *list)
+{
+    return (uint32_t)sw_checksum(0, list->name.p, list->name.n);
+}
+
+/* Returns the list's place in the registry's `followed`, or their number if it has none. */
+static uint32_t place_of(const struct sw_registry *r, const struct sw_stream *list)
+{
+    uint32_t i = 0;
+
+    while (i < r->followed.n && r->followed.at[i].name != name_of(list))
+        i++;
+    return i;
+}
+
+static bool is_followed(const struct sw_engine *e, const struct sw_stream *list)
+{
+    const uint32_t i = place_of(&e->registry, list);
+
+    return i < e->registry.followed.n && e->today <= e->registry.followed.at[i].until;
+}
+
+void sw_payer_follow(struct sw_engine *e, const struct sw_stream *list)
+{
+    const uint32_t i = place_of(&e->registry, list);
+
+    *SW_ELEMENT(e->registry.followed, i) =
+        (struct sw_followed_list){name_of(list), e->today + WHOLE_LIST_DAYS};
+}
+
+void sw_payers_renew(struct sw_engine *e, uint32_t feed)
+{
+    const struct sw_schema *s = e->rules->schema;
+
+    for (size_t i = 1; i < s->n_streams; i++) {
+        if (s->streams[i].feed_number == feed && is_followed(e, &s->streams[i]))
+            sw_payer_follow(e, &s->streams[i]);
+    }
 }
 
 sw_day sw_payer_listed_on(const struct sw_engine *e, struct sw_arena *arena, uint16_t stream,
@@ -29,8 +70,9 @@ sw_day sw_payer_listed_on(const struct sw_engine *e, struct sw_arena *arena, uin
             (who == SW_NONE || x->field[who].kind == SW_KUNKNOWN || x->field[who].i == person))
             newest = x->day;
     }
-    /* An old row says nothing about today, unless a recent whole list has left it standing. */
-    if (e->today - newest > WHOLE_LIST_DAYS &&
+    /* An old row says nothing about today, unless a recent whole list has left it standing, or its
+     * end would have been captured. */
+    if (e->today - newest > WHOLE_LIST_DAYS && !is_followed(e, st) &&
         sw_payer_whole_on(e, stream, household) == SW_DAY_NEVER)
         return SW_DAY_NEVER;
     return newest;

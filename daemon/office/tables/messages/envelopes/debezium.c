@@ -323,6 +323,8 @@ static bool add_change(struct unwrapping *u, const struct sw_json *payload,
                                               .has_placeholders = true,
                                               .at = position_of(source, op)});
     c->at.label = c->at.log != 0 ? 0 : cdc_label(payload, "ts_ms", "ts_ns", 0);
+    if (op == 'r')
+        c->at.label = SW_LABEL_SNAPSHOT;
     if (before != NULL || op == 'c')
         c->at.before = cdc_image_hash(before);
     u->out->is_untyped = schema == NULL;

@@ -64,7 +64,8 @@ function stateOf({ state, decided_by, approved_by, reason, lacking_count, expire
  */
 const ANSWERS = {
   same_record: ['是同一笔，去掉前一笔', '是两笔，都算'],
-  changed_back: ['不是重发，按这次报的算', '是重发的，不用改'],
+  changed_back: ['不是重发，按这次报的算', '是重发的，这次不算'],
+  refund_included: ['已经扣过了', '还没有扣，要扣'],
   wrong_record: ['记录没有错，恢复算数', '确实有误，已告知部门'],
 };
 
