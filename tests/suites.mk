@@ -31,7 +31,7 @@ long_e2e := access/audit access/family-trail access/input-limits access/login-cl
             delivery/sms-templates delivery/vendor-gateways feeds/benefit-lists \
             feeds/changing-rows feeds/corrupted-tables feeds/counted-once feeds/county-files \
             feeds/department-lists feeds/feed-quality feeds/housekeeping feeds/inbox \
-            feeds/list-parts \
+            feeds/ledgers feeds/list-parts \
             feeds/message-order feeds/outdated-sources feeds/own-messages feeds/own-tables \
             feeds/real-tables feeds/refused-rows feeds/same-record feeds/sequence-gaps \
             feeds/subscribe feeds/table-properties feeds/upload-preview feeds/workbooks \
