@@ -71,6 +71,7 @@ static const struct example examples[] = {
     {"a rounded key corrects nothing", "A 9000 file=1 rounded; A 300 file=2 rounded",
      "A=9000 A=300 A?reused"},
     {"a bill may have moved", "A 9000 file=1; A 9000 who=1 file=2", "A=9000 A=9000 A?moved"},
+    {"also in messages", "A 9000 at=1; A 9000 who=1 at=2", "A=9000 A=9000 A?moved"},
 };
 
 constexpr int64_t ARRIVAL_DAY = 100;

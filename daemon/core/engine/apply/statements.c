@@ -227,6 +227,9 @@ enum sw_verdict sw_statement_apply(struct sw_engine *e, struct sw_str body,
         e->ctx.why = SW_ACCEPTED;
     version = d.equal != SW_NONE ? d.equal : sw_version_put(e, &d, ev->key);
     sw_statement_add(e, version, &d);
+    /* A reload brings back even the rows whose delete has changed nothing, and one at a time. */
+    if (d.version.is_void && ev->missing.n == 0 && !ev->is_area)
+        (void)sw_evaluation_waits_for_reload(e, env, ev->subject, false);
     if (d.equal == SW_NONE || !is_plain)
         follow_statement(e, env, version, d.equal != SW_NONE);
     keep_office_records(

@@ -77,6 +77,9 @@ like "$(costs 16) $(questions .summary | grep -o 又来作废)" "310 又来作�
 restart
 answer approve
 is "$(costs 16)" 0 "which outlasts a restart"
+bill 0 N 16 310 | send pharmacy >/dev/null
+is "$(costs 16)" 0 "an approval outlasts a resend of the other contents"
+answer decline
 { bill 0 M 15 10 && bill 0 M 15 7700; } | send pharmacy >/dev/null
 is "$(costs 15) $(questions .review)" "7700 " "versions that are sent again in order leave no question"
 for _ in 1 2; do { bill 0 M 15 10 && bill 0 M 15 7700 && bill 0 M 15 10; } | send pharmacy >/dev/null; done

@@ -170,6 +170,16 @@ import F2,37,11,待查
 shouwang event correct "$(db 'select max(id) from rejected')" PSN_PAY=8000 >correct.log 2>&1
 like "$(costs 37) $(grep -c 'has come in since' correct.log)" "800 1" "correcting an old refused row replaces no record"
 
+# ---- an answer about a file that is retracted ----------------------------------------------------
+before=$(costs 40)
+bills G1,40,03,300 G2,40,23,1 >甲.csv && bills G1,40,03,3000 >乙.csv && bills G1,40,03,300 >丙.csv
+for file in 甲 乙 丙; do shouwang event import $file.csv; done 2>import.log
+shouwang review approve "$(items review list | jq 'select(.kind.name == "changed_back").review' | sort -n | tail -1)" \
+    --by XQ --reason 问过医院 >answer.log 2>&1
+is "$(costs 40)" $((before + 301)) "an officer says that a file has changed a bill back"
+shouwang event retract 丙.csv --by XQ --reason 导错了 >retract.log 2>&1
+becomes $((before + 3001)) "that answer goes with the file" costs 40
+
 shouwang db verify >verify.log 2>&1
 ok $? "the log gives the same state"
 done_testing

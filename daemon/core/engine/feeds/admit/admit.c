@@ -238,7 +238,8 @@ static uint32_t former_owners(const struct row *r, const struct trial *t)
         !sw_versions_share_owner(e, sw_version_at(e, t->before), &t->draft.version))
         return t->before;
     if (t->out->question != SW_ASK_MOVED || sw_is_of_database(&t->own->by) ||
-        sw_is_of_database(&t->group.said[t->out->other].by))
+        sw_is_of_database(&t->group.said[t->out->other].by) ||
+        t->own->by.source == t->group.said[t->out->other].by.source)
         return SW_NONE;
     old = t->group.said[t->out->other].contents;
     return t->own->by.is_reviewed || sw_version_holder(e, old) == SW_NONE ||

@@ -4,7 +4,7 @@
 /* Checks whether a table has vouched for a row since an answer. */
 static bool is_stated_again(const struct row *r, statement answer)
 {
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (s > answer && s->answer == SW_NO_ANSWER && s->by.is_reviewed)
             return true;
         if (s > answer && s->answer == SW_NO_ANSWER && sw_derive_precedes(answer, s))
@@ -17,7 +17,7 @@ static bool is_stated_again(const struct row *r, statement answer)
  * other record's file is retracted, and when a later table gives a moved bill back. */
 static bool is_duplicate(const struct derivation *d, const struct row *r)
 {
-    EACH(answer, r->said) {
+    EACH_IN(answer, r->said) {
         if (answer->answer != SW_ANSWER_DUPLICATE)
             continue;
         if (answer->other == SW_NONE)
@@ -35,7 +35,7 @@ static void conclude(const struct derivation *d, const struct row *r)
 {
     struct sw_row_outcome *chosen = outcome_of(d, r->chosen);
 
-    EACH(s, r->said)
+    EACH_IN(s, r->said)
         outcome_of(d, s)->chosen = (uint32_t)(r->chosen - d->all);
     if (r->doubt != nullptr)
         ask(d, r->doubt, SW_ASK_RETURNED, r->rival);

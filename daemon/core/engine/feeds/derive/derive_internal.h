@@ -15,7 +15,7 @@ struct statements {
     uint32_t n;
 };
 
-#define EACH(s, list)                                                                              \
+#define EACH_IN(s, list)                                                                           \
     for (statement *s##_at = (list).at, s; s##_at < (list).at + (list).n && (s = *s##_at, true);   \
          s##_at++)
 

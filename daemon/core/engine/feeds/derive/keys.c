@@ -23,7 +23,7 @@ static int by_key_and_age(const void *left, const void *right)
 
 static bool has_bill_of(struct statements keyed, statement refund)
 {
-    EACH(s, keyed) {
+    EACH_IN(s, keyed) {
         if (!s->is_refund && s->owner != SW_NONE && have_same_owner(s, refund))
             return true;
     }
@@ -137,6 +137,14 @@ static bool counts(const struct derivation *d, const struct row *r)
     return r->said.n > 0 && outcome_of(d, r->chosen)->counts;
 }
 
+/* Checks whether a sender has shown that two rows are two. Messages may correct a bill's person. */
+static bool are_listed_together(const struct row *a, const struct row *b)
+{
+    return sw_derive_share_source(a, b) &&
+           !(a->chosen->is_bill && a->chosen->fen > 0 && a->chosen->by.route == SW_BY_MESSAGE &&
+             b->chosen->by.route == SW_BY_MESSAGE);
+}
+
 /* Asks about the later of two counting rows with one key, if they may be one. */
 static void compare_namesakes(const struct derivation *d, const struct row *a, const struct row *b)
 {
@@ -145,7 +153,7 @@ static void compare_namesakes(const struct derivation *d, const struct row *a, c
 
     if (later->said.at[0]->by.is_adopted ||
         (!is_reused && (a->chosen->day != b->chosen->day || a->chosen->fen != b->chosen->fen ||
-                        later->chosen->is_keyless || sw_derive_share_source(a, b))) ||
+                        later->chosen->is_keyless || are_listed_together(a, b))) ||
         outcome_of(d, later->said.at[0])->question == SW_ASK_RETURNED)
         return;
     ask(d, later->said.at[0], is_reused ? SW_ASK_REUSED : SW_ASK_MOVED,

@@ -52,7 +52,7 @@ static statement newest_in_table(struct statements said, statement one)
     statement newest = nullptr;
     bool has_existed = false;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (!sw_have_same_table(&s->by, &one->by))
             continue;
         if (newest == nullptr || s->position == nullptr || s->by.is_adopted ||
@@ -68,7 +68,7 @@ static bool has_moved_on(struct statements said, statement end)
 {
     statement last = nullptr;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (!s->is_void && sw_is_of_database(&s->by))
             last = s;
     }
@@ -80,7 +80,7 @@ static statement choose_in_databases(struct statements said)
 {
     statement chosen = nullptr, newest = nullptr;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (!sw_is_of_database(&s->by))
             continue;
         if (newest == nullptr || !sw_have_same_table(&s->by, &newest->by))
@@ -112,7 +112,7 @@ static statement first_appearance(struct statements said, statement one)
 {
     statement first = nullptr;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (say_same(s, one) && (first == nullptr || s->answer == SW_ANSWER_COUNTS))
             first = s;
     }
@@ -138,7 +138,7 @@ static struct statements unsuperseded(const struct derivation *d, struct stateme
     struct statements left = statements_new(d, said.n);
     statement answer = nullptr;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (s->answer == SW_ANSWER_COUNTS) {
             answer = s;
             left.n = 0;
@@ -178,7 +178,7 @@ static statement choose_by_evidence(const struct derivation *d, struct statement
         r->doubt = again;
         return r->rival = last;
     }
-    EACH(s, left) {
+    EACH_IN(s, left) {
         const statement first = first_appearance(said, s);
 
         if (newest == nullptr || first >= appeared) {
@@ -186,7 +186,7 @@ static statement choose_by_evidence(const struct derivation *d, struct statement
             appeared = first;
         }
     }
-    EACH(s, left) {
+    EACH_IN(s, left) {
         if ((s->by.may_be_late || last->by.may_be_late) && !say_same(s, last) &&
             s->answer == SW_NO_ANSWER)
             newest = s;
@@ -205,7 +205,7 @@ static void protect_department(const struct derivation *d, struct statements sai
     struct row alone = {};
     statement theirs;
 
-    EACH(s, said) {
+    EACH_IN(s, said) {
         if (s->by.is_of_department)
             own.at[own.n++] = s;
     }
@@ -226,7 +226,7 @@ void sw_derive_choose(const struct derivation *d, struct row *r)
     struct statements competing = statements_new(d, r->said.n);
 
     *r = (struct row){.said = r->said};
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (s->answer == SW_NO_ANSWER || s->answer == SW_ANSWER_COUNTS)
             competing.at[competing.n++] = s;
     }
@@ -239,7 +239,7 @@ void sw_derive_choose(const struct derivation *d, struct row *r)
         protect_department(d, competing, r);
     }
     r->last = r->chosen;
-    EACH(s, competing) {
+    EACH_IN(s, competing) {
         if (r->chosen->is_void && (!s->is_void || r->last->owner == SW_NONE))
             r->last = s;
     }

@@ -38,7 +38,7 @@ static statement contents_before(const struct row *bill, statement later)
 {
     statement last = nullptr;
 
-    EACH(s, bill->said) {
+    EACH_IN(s, bill->said) {
         if (!s->is_void && is_older(s, later) && (last == nullptr || is_older(last, s)))
             last = s;
     }
@@ -52,7 +52,7 @@ enum way { BY_KEY, BY_AMOUNT, BY_SIZE, WAYS };
 
 static bool has_key(const struct row *r, uint32_t key)
 {
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (s->key == key)
             return true;
     }
@@ -132,7 +132,7 @@ static uint32_t count_answers(const struct refund *f, enum sw_row_answer answer)
 {
     uint32_t n = 0;
 
-    EACH(s, f->row->said)
+    EACH_IN(s, f->row->said)
         n += s->answer == answer &&
              (answer == SW_ANSWER_TWICE || f->said < s ||
               (f->said->by.route == SW_BY_MESSAGE ? !sw_derive_precedes(s, f->said)
@@ -146,7 +146,7 @@ static statement last_charge(const struct row *bill)
 {
     statement last = bill->chosen;
 
-    EACH(s, bill->said) {
+    EACH_IN(s, bill->said) {
         if (bill->chosen->answer != SW_NO_ANSWER && !bill->chosen->by.is_adopted &&
             s->answer == SW_NO_ANSWER && s->contents == bill->chosen->contents)
             last = s;
@@ -193,8 +193,8 @@ static bool has_own_time(statement s)
 /* Checks whether a bill has fallen by these fen, though not clearly before the refund's day. */
 static bool has_fallen_by(const struct row *bill, int64_t fen, statement refund)
 {
-    EACH(net, bill->said) {
-        EACH(gross, bill->said) {
+    EACH_IN(net, bill->said) {
+        EACH_IN(gross, bill->said) {
             if (!net->is_void && !gross->is_void && gross->fen - net->fen == fen &&
                 gross->fen != bill->chosen->fen &&
                 (net->contents == bill->chosen->contents ||
@@ -232,7 +232,7 @@ static bool has_come_again(const struct refund *f, const struct row *bill, uint3
 {
     uint32_t messages = 0;
 
-    EACH(s, f->row->said)
+    EACH_IN(s, f->row->said)
         messages += s->answer == SW_NO_ANSWER && s->contents == f->said->contents &&
                     s->by.route == SW_BY_MESSAGE &&
                     (s == f->said || (sw_derive_precedes(s, f->said) && !f->said->by.is_adopted));

@@ -43,8 +43,8 @@ enum sw_likeness sw_likeness_of(statement a, statement b)
 
 bool sw_derive_share_source(const struct row *a, const struct row *b)
 {
-    EACH(x, a->said) {
-        EACH(y, b->said) {
+    EACH_IN(x, a->said) {
+        EACH_IN(y, b->said) {
             if (x->by.source == y->by.source || (x->by.is_adopted && y->by.is_adopted))
                 return true;
         }
@@ -55,7 +55,7 @@ bool sw_derive_share_source(const struct row *a, const struct row *b)
 /* Checks whether a row is stated by a whole table of a database, which so lacks any other key. */
 static bool is_in_whole_table(const struct row *r)
 {
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (s->by.route == SW_BY_READ ||
             (s->position != nullptr && s->position->label == SW_LABEL_SNAPSHOT))
             return true;
@@ -65,7 +65,7 @@ static bool is_in_whole_table(const struct row *r)
 
 static bool corrects(const struct row *r)
 {
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (s->by.corrects)
             return true;
     }
@@ -116,9 +116,9 @@ static void join(const struct derivation *d, struct row *into, struct row *from)
 {
     struct statements both = statements_new(d, into->said.n + from->said.n);
 
-    EACH(s, into->said)
+    EACH_IN(s, into->said)
         both.at[both.n++] = s;
-    EACH(s, from->said) {
+    EACH_IN(s, from->said) {
         both.at[both.n++] = s;
         outcome_of(d, s)->row = (uint32_t)(into - d->row);
     }
@@ -130,7 +130,7 @@ static void join(const struct derivation *d, struct row *into, struct row *from)
 
 static bool has_number_outside_databases(const struct row *r)
 {
-    EACH(s, r->said) {
+    EACH_IN(s, r->said) {
         if (!s->is_keyless && !s->is_void && !sw_is_of_database(&s->by))
             return true;
     }
@@ -161,8 +161,8 @@ static void pair_up(const struct derivation *d, struct statements day)
     struct pair *pairs = nullptr;
     size_t n = 0, cap = 0;
 
-    EACH(a, day) {
-        EACH(b, day) {
+    EACH_IN(a, day) {
+        EACH_IN(b, day) {
             struct pair p = {.earlier = a, .later = b};
 
             if (row_of(d, a)->said.at[0] >= row_of(d, b)->said.at[0] || !assess(d, &p))

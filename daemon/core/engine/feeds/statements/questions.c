@@ -483,7 +483,7 @@ static struct answer answer_to(const struct sw_engine *e, const struct sw_review
     if (is_yes && q.cancels)
         return (struct answer){SW_ANSWER_DUPLICATE, q.other, SW_NONE};
     if (is_yes)
-        return (struct answer){SW_ANSWER_COUNTS, q.about, SW_NONE};
+        return (struct answer){SW_ANSWER_COUNTS, q.about, q.about == q.other ? SW_NONE : q.other};
     return (struct answer){q.about == q.other ? SW_NO_ANSWER : SW_ANSWER_COUNTS, q.other, q.about};
 }
 

@@ -364,7 +364,9 @@ void sw_answer_add(struct sw_engine *e, uint32_t version, enum sw_row_answer ans
     struct sw_row_batch batch = {sw_version_sender(e, version), answer, other};
     struct sw_stored_statement said = s->statements.at[v->newest];
 
-    batch.by.file = 0;
+    /* To say that contents count is to vouch for the file that brought them last. */
+    if (answer != SW_ANSWER_COUNTS || batch.by.is_adopted)
+        batch.by.file = 0;
     said.batch = batch_id(s, batch) % BATCHES_MAX;
     append(s, v, said);
 }
