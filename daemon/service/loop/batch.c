@@ -123,6 +123,11 @@ static void acknowledge(struct batch *b)
     }
 }
 
+void sw_service_await_commit(struct sw_service *p, const struct sw_source *source)
+{
+    *SW_ADD(p->open->waiters) = (struct waiter){source, 0, {SW_ACK_REPEATED, "", SW_STR(""), 0}};
+}
+
 /* Acknowledges the open batch and discards it. */
 static void answer_without_commit(struct sw_service *p)
 {

@@ -240,6 +240,8 @@ bool sw_service_push(struct sw_service *p, const struct sw_offer *offer);
  * act of `author`. `import` is the batch's import id, or empty. Returns true if none is left. */
 bool sw_service_end_batch(struct sw_service *p, enum sw_batch_kind which, struct sw_str author,
                           struct sw_str import);
+/* Acknowledges to `source`, as a repeat with the token 0, once all inputs so far are committed. */
+void sw_service_await_commit(struct sw_service *p, const struct sw_source *source);
 /* Checks whether offers wait for a long message that has come over this sw_offer.connection. */
 bool sw_service_has_long_message(const struct sw_service *p, const void *connection);
 /* Records an input that the endpoint itself has rejected. It is counted, stored and answered like

@@ -404,16 +404,21 @@ static bool offer_change(struct sw_apply *a)
 }
 
 /* Takes one step in letting the rows that offset each other take effect. Returns true if none is
- * left.
- */
+ * left. The upload is not done until those steps are committed. */
 static bool end_table(struct sw_apply *a)
 {
+    struct sw_service *p = a->all->service;
+    const enum sw_batch_kind which = a->has_messages ? SW_MESSAGE_BATCH : SW_TABLE_BATCH;
     const bool is_read = sw_upload_is_read(a->job);
 
-    return sw_service_end_batch(a->all->service,
-                                a->has_messages ? SW_MESSAGE_BATCH : SW_TABLE_BATCH,
-                                is_read ? a->job->sender : a->job->author,
-                                is_read ? SW_STR("") : sw_json_text(a->summary, "import"));
+    if (!sw_rows_are_deferred(sw_service_engine(p), which))
+        return true;
+    if (!sw_service_end_batch(p, which, is_read ? a->job->sender : a->job->author,
+                              is_read ? SW_STR("") : sw_json_text(a->summary, "import")))
+        return false;
+    a->unanswered++;
+    sw_service_await_commit(p, &a->all->source);
+    return true;
 }
 
 /* Takes one step in applying a read's changes and retracting the rows that it lacks. Returns false
