@@ -60,6 +60,8 @@ static const struct example examples[] = {
     {"also with less", "A 9000 n=1; R -1000 n=2; S -8000 n=3; A 8500 n=4", "A=8500"},
     {"without an order, a person is asked", "A 9000; R -9000 of=A; A 9000", "A=9000 R?recharged"},
     {"also if the refund came first", "R -9000 of=A; A 9000; A 9000", "A=9000 R?recharged"},
+    {"or was in doubt itself", "A 9000; R -9000; R -9000 void; R -9000; A 9000; R -9000 answer=1",
+     "A=9000 R?recharged"},
     {"a bill may include its refund", "A 9000; R -1000 of=A; A 8000", "A=8000 R?included"},
     {"unless a person denies it", "A 9000; R -1000 of=A; A 8000; R -1000 of=A answer=4", "A=7000"},
     {"a refund may have been paid twice", "A 9000 at=1; A -1000 at=2; A -1000 at=3",

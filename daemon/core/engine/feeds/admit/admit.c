@@ -421,6 +421,13 @@ static bool is_resent_delete(const struct trial *t)
     return false;
 }
 
+/* Checks whether a refund's key may also be that of a bill which has yet to come. */
+static bool may_share_key(const struct sw_row_statement *s)
+{
+    return s->is_refund && !sw_is_of_database(&s->by) &&
+           (s->names == SW_NONE || s->names == s->key);
+}
+
 /* Admits a void that has only its row's key. It is logged under the row's person, if that is known.
  */
 static void admit_key(struct row *r)
@@ -439,6 +446,7 @@ static void admit_key(struct row *r)
         const struct sw_row_statement *s = &t.group.said[i];
 
         if (is_in_own_row(&t, i) && s->key == t.own->key && s->owner != SW_NONE &&
+            !may_share_key(s) &&
             (known == SW_NONE || (!s->is_void && (known != t.before || s->contents == t.before))))
             known = s->contents;
     }

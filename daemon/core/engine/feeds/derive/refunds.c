@@ -140,15 +140,15 @@ static uint32_t count_answers(const struct refund *f, enum sw_row_answer answer)
     return n;
 }
 
-/* Returns the sender's last statement of a bill's chosen contents. In 4.1, a person's answer that
- * they count meant that the bill had been charged again. */
-static statement last_charge(const struct row *bill)
+/* Returns the sender's last statement of a row's chosen contents. In 4.1, a person's answer that a
+ * bill counts meant that it had been charged again. */
+static statement last_sent(const struct row *r)
 {
-    statement last = bill->chosen;
+    statement last = r->chosen;
 
-    EACH_IN(s, bill->said) {
-        if (bill->chosen->answer != SW_NO_ANSWER && !bill->chosen->by.is_adopted &&
-            s->answer == SW_NO_ANSWER && s->contents == bill->chosen->contents)
+    EACH_IN(s, r->said) {
+        if (r->chosen->answer != SW_NO_ANSWER && !r->chosen->by.is_adopted &&
+            s->answer == SW_NO_ANSWER && s->contents == r->chosen->contents)
             last = s;
     }
     return last;
@@ -159,21 +159,22 @@ static statement last_charge(const struct row *bill)
 static uint32_t count_before_recharge(const struct derivation *d, const struct row *bill,
                                       struct refunds own)
 {
-    const statement first = bill->said.at[0], charge = last_charge(bill);
+    const statement first = bill->said.at[0], charge = last_sent(bill);
     int64_t sum = 0;
     uint32_t n = 0;
 
     for (uint32_t i = 0; charge->by.route == SW_BY_MESSAGE && i < own.n; i++) {
         const struct refund *f = &own.at[i];
-        statement before = contents_before(bill, f->said);
+        const statement sent = last_sent(f->row);
+        statement before = contents_before(bill, sent);
 
         /* The refund may have overtaken the bill's first message. */
-        if (before == nullptr && first != charge && !first->is_void && !is_ordered(first, f->said))
+        if (before == nullptr && first != charge && !first->is_void && !is_ordered(first, sent))
             before = first;
-        if (!is_older(f->said, charge) ||
-            (!is_ordered(f->said, charge) && count_answers(f, SW_ANSWER_STANDS) > 0))
+        if (!is_older(sent, charge) ||
+            (!is_ordered(sent, charge) && count_answers(f, SW_ANSWER_STANDS) > 0))
             break;
-        sum += paid_back(f->said, before == nullptr ? 0 : before->fen);
+        sum += paid_back(sent, before == nullptr ? 0 : before->fen);
         if (before != nullptr && sum == before->fen) {
             n = i + 1;
             sum = 0;

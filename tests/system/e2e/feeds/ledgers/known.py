@@ -49,6 +49,9 @@ def charged_again() -> list[History]:
 def known_failures() -> list[History]:
     file_first = history(14, CAPTURE, A, replace(A, name="B", key="B"))
     file_first.deliveries[0] = Delivery(UNDATED, 0, (A,))
+    keyed = replace(refund(1000), key="A", names="")
+    void_by_key = history(17, SEQUENCE, A, keyed, void(A), late=0)
+    void_by_key.mishap = "blank cells"
     return [
         *(history(1, route, A, refund(20000), void(refund(20000))) for route in (DATED, CAPTURE)),
         history(2, STATED, A, refund(4000), refund(1000)),
@@ -68,4 +71,5 @@ def known_failures() -> list[History]:
         with_wrong_file(history(13, DATED, A, void(A), A), replace(A, yuan=2000)),
         file_first,
         *charged_again(),
+        void_by_key,
     ]

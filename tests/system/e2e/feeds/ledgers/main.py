@@ -11,10 +11,10 @@ from random import Random
 
 from county import County
 from evidence import Clarity, find_doubts, truthful_answer
-from history import (DATED, MISHAPS, UNDATED, History, Phase, cut_for_upgrade, draw_history,
-                     draw_twin)
+from history import (DATED, MISHAPS, PLAIN, UNDATED, History, Phase, cut_for_upgrade,
+                     draw_history, draw_twin)
 from known import known_failures
-from ledger import Costs, true_costs
+from ledger import Costs, refunded, table_after, true_costs
 from report import Trial, check, note, print_counts, show_costs
 from sender import SPARE_FAMILY, Sender
 
@@ -56,6 +56,12 @@ def truth_at_upgrade(history: History) -> Costs:
     roles = {"true"} if any(each.role == "retraction" for each in early) else {"true", "wrong"}
     return true_costs(each.rows for each in sorted(early, key=lambda each: each.step)
                       if each.role in roles)
+
+
+def ends_with_refunded_bill(history: History) -> bool:
+    table = table_after(history.ledger)
+    return history.route == PLAIN and any(
+        not row.bill and refunded(table, row) == row.yuan for row in history.deliveries[-1].rows)
 
 
 class Judge:
@@ -150,6 +156,10 @@ class Judge:
         right = [trial.history for trial in clear if "answer" not in trial.faults]
         self.sender.send({history: [each for each in history.deliveries if each.role == "true"][-1:]
                           for history in right})
+        # A bill that followed its full refund, and comes again, may have been charged again.
+        asked = self.county.questions()
+        right = [each for each in right
+                 if each.family not in asked or not ends_with_refunded_bill(each)]
         self.expect("resend", {history: history.truth for history in right})
 
     def judge_restart(self) -> None:
