@@ -74,7 +74,7 @@ ok $? "the cadre gets a text"
 department "UPDATE setl_d SET psn_pay = 90000 WHERE setl_id = 'first'"
 becomes red "an UPDATE raises it further" level 1
 department "DELETE FROM setl_d WHERE setl_id = 'first'"
-becomes none "a DELETE, which has only the key, takes it away" level 1
+becomes 0 "a DELETE, which has only the key, takes the bill away" costs 1
 is "$(items case list | wc -l)" 1 "but the visit stays"
 
 RANDOM=${SEED:-1}
