@@ -69,9 +69,11 @@ change_all() { # change_all TYPE
     canal "$1" dibao "$(entry 8)" | send 民政局
 }
 change_all INSERT
-shouwang case act "$(case_of 10)" not_true --by C1 --reason 已经退费 >>setup.log 2>&1
-shouwang case act "$(case_of 6)" needs_help --by C1 >>setup.log 2>&1
-for cadre in C1 C2; do shouwang case act "$(case_of 7)" not_true --by $cadre --reason 家里能应付; done >>setup.log 2>&1
+{
+    shouwang case act "$(case_of 10)" not_true --by C1 --reason 已经退费
+    shouwang case act "$(case_of 6)" needs_help --by C1
+    for cadre in C1 C2; do shouwang case act "$(case_of 7)" not_true --by $cadre --reason 家里能应付; done
+} >>setup.log 2>&1
 is "$(case_of 5 | wc -l) $(case_of 6 | wc -l) $(case_of 7 | wc -l) $(case_of 8 | wc -l)" "1 1 1 0" "three rows raise alerts"
 go_to "2026-12-16 10:00"
 before=$(story)
