@@ -81,7 +81,7 @@ is "$(bill z | sed 's/"specversion":"1.0",//' | post his) $(answer '.errors[0].r
 # ---- rows that change ----------------------------------------------------------------------------
 is "$(settle 1 $zhang 100 | post his) $(counts) $(level H100421)" "202 [1,0,0] none" "a message with a known key corrects its bill"
 is "$(settle 1 $zhang 6000050 | post his) $(counts) $(level H100421)" "202 [1,0,0] orange" "the higher one comes again without a date, and counts"
-shouwang review decline "$(items review list | jq 'select(.kind.name == "changed_back").review')" --by C2 --reason 是重发的 >>setup.log 2>&1
+shouwang review decline "$(items review list | jq 'select(.kind.name == "changed_back").review')" --by C2 --reason 是重发的 >>"$work/setup.log" 2>&1
 is "$(level H100421)" none "until a person says that it was a resend"
 
 # ---- refused messages ----------------------------------------------------------------------------
