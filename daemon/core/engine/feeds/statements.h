@@ -29,7 +29,8 @@ constexpr uint32_t SW_LAST_ROUND = 3;
  * has, and the closer of two such rows comes first. */
 struct sw_table_match {
     struct sw_intern listed; /* the ids of a read's rows */
-    /* the earlier tables of which it repeats a row under the same key, and under another key */
+    /* The senders of earlier tables that share a row with this one: under the same key
+     * (`repeated`), or under another (`renumbered`). */
     struct sw_intern repeated, renumbered;
     struct sw_intern names; /* those of all registered persons, once a row has needed them */
     uint32_t round;

@@ -144,7 +144,7 @@ struct sw_notify {
     SW_ROWS(struct sw_phone) phones;
     /* The name of the gateway that places calls, or empty. It is a fact, and so is replayed. */
     char voice[64];
-    /* Until when the storm guard awaits the end of a table, or 0. It is replayed too. */
+    /* When the storm guard stops waiting for the end of a table, or 0. A replay restores it. */
     sw_time table_until;
 };
 

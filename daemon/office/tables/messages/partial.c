@@ -63,7 +63,8 @@ static bool has_subject(const struct check *k)
     return has;
 }
 
-/* Works like check_column(), but also finds the placeholders in a row that has no subject. */
+/* Works like check_column(). If the row lacks its subject, and so is partial, a zero or blank that
+ * stays the same counts as left out too. */
 static bool check_value(struct check *k, size_t column, bool is_expected)
 {
     if (!message_sheet_has(k->of->sheet, column) || has_subject(k) || !stays_zero(k, column))

@@ -559,7 +559,8 @@ static void put_description(struct table_sheet *t, struct sw_jw *w)
             sw_arena_printf(&t->row_arena, "%.*s%.*s", SW_STR_ARG(township), SW_STR_ARG(village)));
 }
 
-/* Writes what the row states, and what its table shows about its person. */
+/* Writes the attributes that say whether the row is a record or a refund, and whether its person's
+ * rows in this table are large or may offset each other. */
 static void put_statement(const struct row *r, struct sw_jw *w)
 {
     const struct sw_stream *st = r->l->stream;

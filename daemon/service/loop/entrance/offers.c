@@ -74,7 +74,7 @@ static void end_offer(struct sw_service *p, const struct sw_offer *o)
         sw_service_rebuild_if_due(p);
 }
 
-/* Logs the beginning of the table whose event `o` has just been stored, unless that is in force. */
+/* Logs SW_TABLE_BEGINS after a table's row `o`, unless the storm guard already awaits its end. */
 static void log_table(struct sw_service *p, const struct sw_offer *o)
 {
     if (p->table_source != NULL && o->source == p->table_source && !sw_engine_in_table(p->engine) &&

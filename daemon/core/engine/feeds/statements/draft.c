@@ -134,7 +134,8 @@ static uint64_t mix(uint64_t hash, struct sw_str bytes)
     return sw_checksum(hash, bytes.p, bytes.n);
 }
 
-/* Fields, choices and persons go by name, because a new schema or an erasure renumbers them. */
+/* Hashes the names of fields, choices and persons, and not their indexes, which a new schema or an
+ * erasure changes. */
 static uint64_t hash_of_field(const struct sw_field *f, struct sw_value v,
                               const struct sw_json *data)
 {

@@ -213,7 +213,7 @@ void sw_row_store_free(struct sw_row_store *s);
 
 /* ---- draft.c ------------------------------------------------------------------------------ */
 
-/* Returns the event key of the id in an attribute, or 0 if the event has none. */
+/* Hashes the id in an attribute as an event's own id is hashed. Returns 0 if it is absent. */
 uint64_t sw_row_key_in(const struct sw_engine *e, const struct sw_envelope *env,
                        const char *attribute);
 /* Checks whether an event is a captured change from the department itself, and if so reads it. */
@@ -300,7 +300,8 @@ void sw_version_drop(struct sw_engine *e, uint64_t key);
 bool sw_version_is_stated_elsewhere(const struct sw_engine *e, uint64_t key);
 /* Notes that the statements of the file that is being retracted have to go. */
 void sw_versions_defer_retracted(struct sw_engine *e);
-/* Returns one of the deferred versions from `*from` on, or SW_NONE. */
+/* Returns the next version whose statements have yet to take effect, or SW_NONE. `*from` is the
+ * caller's cursor, and starts at 0. */
 uint32_t sw_deferred_next(struct sw_engine *e, enum sw_batch_kind which, uint32_t *from);
 void sw_record_change_apply(struct sw_engine *e, const struct sw_record_change *c);
 
